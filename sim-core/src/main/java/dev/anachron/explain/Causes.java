@@ -8,7 +8,8 @@ import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.List;
 
 /**
- * What became of a broken promise in runs without some faults. No story depends on this: it is reported after the story.
+ * The results of repeating a run with some faults left out, which show the faults that a broken
+ * promise needs. Reports print them after the story.
  *
  * @param measure the number that is compared; empty for none
  */
@@ -16,7 +17,7 @@ public record Causes(String measure, List<Rerun> reruns) {
     /** No other run was made. */
     public static final Causes UNKNOWN = new Causes("", List.of());
 
-    /** A run without these faults, each given by its first strike, and with these nodes' clocks set right. */
+    /** The result of one repetition, without these faults (each named by the event that began it) and with correct clocks on these nodes. */
     public record Rerun(
             List<FaultChanged> faults, List<NodeId> clocks, Status status, Measurement result) {}
 }

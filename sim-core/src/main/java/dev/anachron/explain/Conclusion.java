@@ -10,7 +10,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A claim at the end of a story. */
+/** The last claim of a story, which states the damage, such as a lost write or a stale read. A <i>change</i> is any write, addition or deletion. */
 public sealed interface Conclusion extends Claim {
     /** A conclusion about one operation of a client. */
     sealed interface AboutOperation extends Conclusion, OfOperation {}
@@ -26,7 +26,7 @@ public sealed interface Conclusion extends Claim {
      * A change that was acknowledged or committed is lost.
      *
      * @param left the nodes that still have the change, and do not pass it on
-     * @param remaining the value that the replicas have together, if the store says it
+     * @param remaining the final value of the object; null if the store does not report it
      */
     record Lost(
             long atNanos,
@@ -57,10 +57,10 @@ public sealed interface Conclusion extends Claim {
             @Nullable Value item)
             implements AboutOperation {}
 
-    /** Two changes were each answered by a node that had never had the other one. */
+    /** Each of two changes was answered by a node that had never received the other change. */
     record Apart(long atNanos, Operation operation, Operation other) implements AboutOperation {}
 
-    /** A client found no value before another one's write was done, and then wrote, too. */
+    /** Two clients took one name: a client's read ({@code look}) found it free before the {@code other} write was done, and then it wrote, too. */
     record BothTook(long atNanos, Operation operation, Operation look, Operation other)
             implements AboutOperation {}
 
@@ -88,7 +88,7 @@ public sealed interface Conclusion extends Claim {
     /** A fault altered the answer on its way to the client. */
     record Altered(long atNanos, Operation operation) implements AboutOperation {}
 
-    /** A single copy could not have given an answer. */
+    /** No store with a single copy could have given this answer, and no more specific conclusion fits. */
     record Unexplained(long atNanos, Operation operation) implements AboutOperation {}
 
     /**
@@ -115,11 +115,11 @@ public sealed interface Conclusion extends Claim {
     /** Facts contradict an invariant; the last one broke it. */
     record Broken(long atNanos, List<Noted> facts) implements Conclusion {}
 
-    /** Beside the story: the read that went back furthest. */
+    /** An extra remark: of all reads in the run, this one went back furthest behind an earlier read. */
     record Furthest(long atNanos, Operation operation, Operation before)
             implements AboutOperation {}
 
-    /** Beside the story: of this many stale reads, the one with the oldest answer. */
+    /** An extra remark: of {@code count} stale reads in the run, this one had the oldest answer. */
     record Stalest(long atNanos, Operation operation, long staleNanos, long count)
             implements AboutOperation {}
 }

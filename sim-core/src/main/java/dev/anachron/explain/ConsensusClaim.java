@@ -11,9 +11,9 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A claim about how nodes elected, proposed, accepted and committed. */
+/** The steps of a story about Raft, Paxos or a similar protocol: how nodes elected, proposed, accepted and committed, rightly or wrongly. */
 public sealed interface ConsensusClaim extends Claim {
-    /** A claim about one fact of a node. */
+    /** A claim about a decision of one node; {@link #noted()} is the trace event that records the decision. */
     sealed interface Decision extends ConsensusClaim {
         Noted noted();
     }
@@ -36,7 +36,7 @@ public sealed interface ConsensusClaim extends Claim {
     /**
      * A node voted for a second candidate of one epoch.
      *
-     * @param noted like {@code first}, a vote or the node's own candidacy
+     * @param noted the second vote; a node's own candidacy counts as a vote
      */
     record VotedTwice(long atNanos, Noted noted, Noted first, boolean restarted)
             implements Decision {}
@@ -69,9 +69,9 @@ public sealed interface ConsensusClaim extends Claim {
     /**
      * A node committed an entry.
      *
-     * @param epoch of the node's role
+     * @param epoch the node's epoch when it committed
      * @param old whether it committed only entries of earlier epochs
-     * @param members by the last change of members in its log; empty without one
+     * @param members the members according to the node's log; empty if the log names none
      */
     record Committed(
             long atNanos,
@@ -103,8 +103,8 @@ public sealed interface ConsensusClaim extends Claim {
     /**
      * A node stored and acknowledged an entry or a snapshot, and did not have it after a crash.
      *
-     * @param saved whether it had written it to its disk
-     * @param fault for saved data, the fault that took its buffer, or that of its disk; null unless there is exactly one
+     * @param saved whether the node had written the data to its disk
+     * @param fault the fault that destroyed the saved data; null unless exactly one is possible
      */
     record Forgot(
             long atNanos,
@@ -139,11 +139,11 @@ public sealed interface ConsensusClaim extends Claim {
     record KeptConflictingEntry(long atNanos, Noted noted, Fact.Append entry, Delivered message)
             implements Decision {}
 
-    /** A node appended an entry at another index than the one that it had in the message. */
+    /** A node appended an entry at the wrong place: the message had given the entry this {@code index}. */
     record Misplaced(long atNanos, Noted noted, Delivered message, long index)
             implements Decision {}
 
-    /** A node was appointed to lead, although the node that did so, or a voter of that epoch, had a log with a later last entry. */
+    /** A node was appointed to lead, although the appointing node or a voter had a newer log. The versions are the last entries of both logs. */
     record PassedOver(long atNanos, Noted noted, NodeId voter, Version own, Version voters)
             implements Decision {}
 
@@ -157,7 +157,8 @@ public sealed interface ConsensusClaim extends Claim {
     record Restored(long atNanos, Noted noted, Noted snapshot, Version first) implements Decision {}
 
     /**
-     * When a node decided or accepted a value, this was its first ballot with a majority, or else the one with most acceptors.
+     * The nodes that had accepted a value when a node decided or accepted it. The ballot is the
+     * first with a majority, or else the one with most acceptors.
      *
      * @param liars the other nodes that were Byzantine then
      */
@@ -183,7 +184,7 @@ public sealed interface ConsensusClaim extends Claim {
     record Proposed(long atNanos, Noted noted, NodeId proposer, List<NodeId> heard)
             implements Decision {}
 
-    /** A reply to a proposer listed a value that its sender had accepted, or did not. */
+    /** A node that had accepted a value replied to a proposer; {@code listed} says whether the reply named that value. */
     record Reported(long atNanos, Delivered reply, Noted accepted, boolean listed)
             implements ConsensusClaim {}
 

@@ -4,13 +4,13 @@ import dev.anachron.base.NodeId;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent.Noted;
 
-/** A claim about locks, sessions and watches. */
+/** The steps of a story about a coordination service such as ZooKeeper: locks, sessions and watches. A client's "node" is its entry in the service. */
 public sealed interface CoordinationClaim extends Claim {
-    /** A lock service ended a hold on a release with another token. */
+    /** A lock service freed a lock although the release request carried another token than the holder's. */
     record WrongRelease(long atNanos, Noted ended, NodeId client, long token)
             implements CoordinationClaim {}
 
-    /** A lock service had started again since it gave a lock, and gave it away although that hold had not ended. */
+    /** A lock service restarted after it had given a lock, and then gave the lock to a client while the first holder still had it. */
     record Forgotten(long atNanos, Noted given, Noted again) implements CoordinationClaim {}
 
     /**
@@ -21,7 +21,7 @@ public sealed interface CoordinationClaim extends Claim {
     record EndedEarly(long atNanos, Noted end, long sinceNanos, boolean elected)
             implements CoordinationClaim {}
 
-    /** A client took a lock or an office on the news of a change, without reading anything. */
+    /** A client assumed that it held a lock or was the leader as soon as it was notified of a change, without reading the list of candidates. */
     record Unlisted(long atNanos, NodeId client) implements CoordinationClaim {}
 
     /** A client connected to a server, and named the last entry that it had seen. */

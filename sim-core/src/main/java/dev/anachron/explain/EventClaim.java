@@ -15,7 +15,7 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A claim that one event happened: a fault struck, a node noted a fact, or a client sent a request or got an answer. */
+/** The steps of a story that each report one event: a fault struck, a node noted a fact, or a client sent a request or got an answer. */
 public sealed interface EventClaim extends Claim {
     /** An event in the course of one operation of a client. */
     sealed interface AboutOperation extends EventClaim, OfOperation {}
@@ -23,7 +23,7 @@ public sealed interface EventClaim extends Claim {
     /** A fault struck or healed. */
     record Fault(long atNanos, FaultChanged event) implements EventClaim {}
 
-    /** A fault changed processes in the same way at one moment. */
+    /** A fault crashed, paused, resumed or restarted these nodes at one moment. */
     record Processes(long atNanos, ProcessChanged.Change change, List<NodeId> nodes, int fault)
             implements EventClaim {}
 
@@ -37,7 +37,7 @@ public sealed interface EventClaim extends Claim {
         }
     }
 
-    /** A node had led since it took this role, and no other had taken over, when the first fault of the story began. */
+    /** This node was the only leader when the first fault of the story began. */
     record Led(long atNanos, Noted role) implements EventClaim {}
 
     /** A node still led, and did not know of a later leader. */
@@ -69,7 +69,8 @@ public sealed interface EventClaim extends Claim {
      * A client read something.
      *
      * @param item the item of a long answer that matters
-     * @param sources the replicas that had given its node this version; empty if that asked none
+     * @param sources the replicas that had given its node this version; empty if that node asked no
+     *     replicas
      */
     record Seen(long atNanos, Operation operation, @Nullable Value item, List<NodeId> sources)
             implements AboutOperation {
@@ -105,7 +106,7 @@ public sealed interface EventClaim extends Claim {
             @Nullable Value item)
             implements AboutOperation {}
 
-    /** A read demanded a place in the log of another shard, which its client had from an earlier operation. */
+    /** A read demanded a log position that belongs to another shard. Its client had got that position from the operation {@code source}. */
     record ForeignMarker(
             long atNanos, Operation operation, Version demanded, Operation source, Shards shards)
             implements AboutOperation {}
@@ -116,7 +117,7 @@ public sealed interface EventClaim extends Claim {
     /**
      * The holder of a lock sent a write.
      *
-     * @param lost how it had lost the lock before; null if it still had it
+     * @param lost the fact that had ended its hold; null if it still had the lock
      */
     record SentUnderLock(
             long atNanos, Operation operation, @Nullable Noted lost) implements AboutOperation {}
@@ -136,7 +137,7 @@ public sealed interface EventClaim extends Claim {
             @Nullable Noted newer) implements AboutOperation {}
 
     /**
-     * A client of a coordination service got a lock or an office.
+     * A client of a coordination service got a lock or won an election.
      *
      * @param expired whether its session was over already
      * @param other the client whose node was still there

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A claim about the {@link OralMessage oral messages} of one instance. */
+/** The steps of a story about the Byzantine generals: which {@link OralMessage orders} they passed on and what they decided, in one instance. */
 public sealed interface GeneralsClaim extends Claim {
     /**
      * A general gave an order, or passed one on.
@@ -29,7 +29,7 @@ public sealed interface GeneralsClaim extends Claim {
             List<Sent> orders,
             List<NodeId> omitted)
             implements GeneralsClaim {
-        /** Whether all got the same order, and the one that he had heard. */
+        /** Whether the general sent everyone the same order, and that order is the one that he had heard. */
         public boolean isLoyal() {
             Stream<Message> all = Stream.concat(
                     orders.stream().map(Sent::message),
@@ -54,6 +54,7 @@ public sealed interface GeneralsClaim extends Claim {
             long late,
             boolean deeper)
             implements GeneralsClaim {
+        /** The number of votes that the lieutenant counted, including those of silent generals. */
         public int voices() {
             return reports.size() + silent.size();
         }
@@ -80,7 +81,7 @@ public sealed interface GeneralsClaim extends Claim {
         }
     }
 
-    /** This many of all generals altered or withheld orders, which is a third or more. */
+    /** A third or more of the generals altered or withheld orders: {@code count} of them. */
     record Traitors(long atNanos, long count, int generals) implements GeneralsClaim {}
 
     static Described plan(Message order) {

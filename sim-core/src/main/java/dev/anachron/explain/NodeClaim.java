@@ -9,7 +9,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 
-/** A claim about the behaviour of nodes that needs no knowledge of their protocol. */
+/** The steps of a story that fit any protocol, including a user's own: exceptions, refusals, loops of messages and the like. */
 public sealed interface NodeClaim extends Claim {
     /** The logical times of two events do not fit their relation. */
     record Misordered(long atNanos, Noted first, Noted second, Relation relation)
@@ -34,7 +34,7 @@ public sealed interface NodeClaim extends Claim {
     /** A node refused a party, and said why. */
     record Refusal(long atNanos, Reason reason) implements NodeClaim {}
 
-    /** The node that answered an operation had got no message from another node since an earlier one began elsewhere. */
+    /** The node that answered an operation had received nothing from other nodes since the {@code earlier} operation began on another node. */
     record Unreached(long atNanos, Operation operation, Operation earlier)
             implements NodeClaim, OfOperation {}
 

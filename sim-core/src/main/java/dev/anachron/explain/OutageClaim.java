@@ -10,7 +10,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A claim about why clients had to wait, or leaders changed. */
+/** The steps of a story about an outage or repeated elections: why clients had to wait, and why leaders changed. */
 public sealed interface OutageClaim extends Claim
         permits RollCall,
                 OutageClaim.Outage,
@@ -46,10 +46,10 @@ public sealed interface OutageClaim extends Claim
             boolean refused)
             implements OutageClaim {}
 
-    /** A time in which no fault, process or leader changed, with the claims about it, the most telling first. */
+    /** A part of an outage in which no fault, process or leader changed, with the claims that explain it, the most important first. */
     record Stretch(Interval time, List<Claim> claims) {}
 
-    /** The critical path of an operation, the longest part first. */
+    /** Where the time of an operation went: the parts of its critical path, the longest first. */
     record TimeSpent(long atNanos, Operation operation, List<Part> parts)
             implements OutageClaim, Claim.OfOperation {}
 
@@ -63,7 +63,7 @@ public sealed interface OutageClaim extends Claim
     /** A timer of this length made a node stand for election. */
     record TimedOut(long atNanos, NodeId node, long nanos) implements OutageClaim {}
 
-    /** Nodes began this many attempts to lead, or as proposers to have a value chosen. */
+    /** Nodes began {@code count} elections or, if they are {@code proposers}, that many ballots. */
     record Candidacies(
             long atNanos, long untilNanos, List<NodeId> nodes, long count, boolean proposers)
             implements OutageClaim {}

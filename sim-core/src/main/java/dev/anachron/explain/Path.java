@@ -5,12 +5,12 @@ import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A claim about a stretch of time: where messages ended, and what nodes waited for. */
+/** The steps of a story that cover a stretch of time: what became of messages, what nodes refused, and what they waited for. */
 public sealed interface Path extends Claim {
     /** The last moment to which the claim refers. */
     long untilNanos();
 
-    /** Where a message ended. */
+    /** What became of a message that did not help in time. */
     enum End {
         LOST,
         RECEIVER_DOWN,
@@ -65,10 +65,10 @@ public sealed interface Path extends Claim {
     }
 
     /**
-     * Parties sent messages that had the same end.
+     * Several messages met the same end, for example all were lost in one partition.
      *
-     * @param fault the strike that caused this end
-     * @param totalNanos the sum of their times until they arrived or, if they waited, were handled, if all did; otherwise 0
+     * @param fault the start of the fault that caused this end; null if none did
+     * @param totalNanos the sum of their delays; 0 unless all of them arrived
      */
     record Messages(
             Tally tally,
@@ -108,7 +108,7 @@ public sealed interface Path extends Claim {
      * @param always whether they gave no other reason
      */
     record Refused(Tally tally, String type, String why, boolean always) implements Repeated {
-        /** Whether this records a lowered guarantee of one node instead of a refused message. */
+        /** Whether a node refused no message, but gave up a guarantee of its own, for example by no longer waiting for its replicas. */
         public boolean lowersGuarantee() {
             return type.isEmpty() && by().size() == 1 && to().equals(by());
         }

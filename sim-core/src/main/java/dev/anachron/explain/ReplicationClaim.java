@@ -14,7 +14,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A claim about the copies of a change: which nodes had it, and how they got or lost it. */
+/** The steps of a story about the copies of a change (a write, addition or deletion): which nodes had it, and how they got or lost it. */
 public sealed interface ReplicationClaim extends Claim {
     /** A node was the first to have a change, or to execute it. */
     record Made(long atNanos, Change change, Noted noted) implements ReplicationClaim {}
@@ -45,7 +45,8 @@ public sealed interface ReplicationClaim extends Claim {
     /**
      * Nodes had a change until a restart or a fact, and not after it.
      *
-     * @param event the restart or fact of the first node; a restart at the end of the run stands for a look at the disk of a node that is down
+     * @param event the restart or fact of the first node; for a node that is still {@code down} at
+     *     the end, the inspection of its disk
      */
     record Gone(long atNanos, Change change, List<NodeId> nodes, Insight event, boolean down)
             implements ReplicationClaim {}
@@ -76,7 +77,7 @@ public sealed interface ReplicationClaim extends Claim {
             boolean hint) implements ReplicationClaim {}
 
     /**
-     * A node that had removed an item stored the copy of another node that still had it. From this moment it had the item again.
+     * A removed item came back: a node stored the copy of another node that still had the item.
      *
      * @param replaced whether that copy took the place of its own
      */
@@ -98,7 +99,7 @@ public sealed interface ReplicationClaim extends Claim {
     record Unsaved(long atNanos, Operation operation, NodeId node, boolean silent)
             implements ReplicationClaim, OfOperation {}
 
-    /** A node that notes no versions said how it treated the message of another one. */
+    /** A node that records no versions gave this reason for how it merged or refused another node's message. */
     record Decided(long atNanos, Reason reason) implements ReplicationClaim {}
 
     /** A node said by which rule it served a client, or chose a leader. */
@@ -115,7 +116,8 @@ public sealed interface ReplicationClaim extends Claim {
     record Stamped(long atNanos, Stamp stamp) implements OfVersions {}
 
     /**
-     * A change ranked below one whose number was not smaller. The two need not have met yet.
+     * A change lost against another one whose version number was at least as great. No node need
+     * have compared the two yet.
      *
      * @param nodes the nodes that held the winner and not the loser; empty if this is not known
      */
@@ -164,7 +166,7 @@ public sealed interface ReplicationClaim extends Claim {
             List<HeldVersion> others)
             implements OfVersions, OfOperation {}
 
-    /** The replicas that had confirmed a write, beside those that answered a read. */
+    /** The write quorum and the read quorum side by side, to show whether they share a replica. */
     record Overlap(long atNanos, Confirmed write, Heard read) implements OfVersions {}
 
     /** A node discarded its hint of a change that no replica had stored. */

@@ -11,16 +11,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peers that a node or client asked, each with the recorded end of its message.
+ * A step of an outage's story: a node or client ({@code caller}) asked several peers, and this is
+ * what became of each request. For example, a leader asked four followers: one answered, one was
+ * down, and two requests were lost.
  *
  * @param untilNanos the moment by which the answers count
- * @param what what the caller said that it waited for; empty if it said nothing
- * @param tooFew whether fewer can have answered than the caller said that it needed
+ * @param what the caller's own words for what it awaited; empty if it gave none
+ * @param tooFew whether the caller got fewer answers than it needed
  */
 public record RollCall(
         long atNanos, long untilNanos, NodeId caller, String what, List<Peer> peers, boolean tooFew)
         implements OutageClaim {
-    /** How far a message came, the least first. */
+    /** What became of a request. The constants are ordered by how far the request got. */
     public enum ReplyStatus {
         /** The peer never took the message up. */
         UNDER_WAY,
@@ -40,13 +42,14 @@ public record RollCall(
     }
 
     /**
-     * One message with its end.
+     * One request of the caller, and what became of it.
      *
      * @param fault the strike that lost or delayed the message, or its answer
      * @param why the peer's reason for a refusal, also for a late one; empty for none
-     * @param answer the response with which a node put a client off
+     * @param answer the response with which a node refused or redirected a client
      * @param delay the longest part of the time of a late message
-     * @param resumed the end of a pause after which the peer took the message up or answered it in time
+     * @param resumed the end of a pause after which the peer took the message up or answered it in
+     *     time
      */
     public record Peer(
             Sent message,

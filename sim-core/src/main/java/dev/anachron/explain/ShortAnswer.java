@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the claims of a story for the first screen. */
+/** Shortens a story to the few claims that a reader sees first: its faults, up to three claims that show the mechanism, and the outcome. */
 public final class ShortAnswer {
     private static final int REASONS_AT_MOST = 3;
 
@@ -40,8 +40,9 @@ public final class ShortAnswer {
             TransactionClaim.OwnWait.class);
 
     /**
-     * The kinds of claims that show a mechanism, each followed by those that complete it. A decision comes before a loss, and a
-     * loss before the lack that follows it. A kind that is listed twice is told twice.
+     * Each row is a mechanism: the kind of claim that shows it, then the kinds that add detail. The
+     * first row whose first kind occurs in the story is used, so causes come before their effects.
+     * A kind that is listed twice selects two claims.
      */
     private static final List<List<Class<?>>> MECHANISMS = List.of(
             List.of(
@@ -183,14 +184,14 @@ public final class ShortAnswer {
 
     private ShortAnswer() {}
 
-    /** Whether a claim follows from the steps before it. */
+    /** Whether a claim is a conclusion of its story, rather than a step or an extra remark. */
     public static boolean concludes(Claim claim) {
         return !claim.isBesideStory()
                 && !(claim instanceof Conclusion.Stormed)
                 && CONCLUSIONS.stream().anyMatch(kind -> kind.isInstance(claim));
     }
 
-    /** The last conclusion, or the step that a story without one is about. */
+    /** The last conclusion of a story; without one, its first storm, exception, traffic count, refusal or abort. */
     public static Optional<Claim> outcome(List<Claim> story) {
         return story.stream()
                 .filter(ShortAnswer::concludes)
@@ -200,8 +201,8 @@ public final class ShortAnswer {
                                 || claim instanceof NodeClaim.Threw
                                 || claim instanceof NodeClaim.Traffic
                                 || claim instanceof NodeClaim.Refusal
-                                || (claim instanceof TransactionClaim.TransactionStepClaim took
-                                        && took.entry().is(TransactionStep.Aborted.class)))
+                                || (claim instanceof TransactionClaim.TransactionStepClaim step
+                                        && step.entry().is(TransactionStep.Aborted.class)))
                         .findFirst());
     }
 
@@ -244,7 +245,7 @@ public final class ShortAnswer {
                     .<Claim>flatMap(kind -> steps.last(kind).stream())
                     .toList();
         } else if (outcome instanceof TransactionClaim) {
-            // The commits say whose the transactions are, and in which order they ended.
+            // The commits show the client of each transaction, and the order in which they ended.
             steps.all(TransactionClaim.TransactionStepClaim.class)
                     .filter(claim -> outcome instanceof TransactionClaim.NoSerialOrder
                             && claim.entry().is(TransactionStep.Committed.class))
@@ -285,27 +286,27 @@ public final class ShortAnswer {
                         && stop.change() != Change.RESUMED);
     }
 
-    /** The claim that shows the mechanism, and then those that complete it. */
+    /** The decisive claims, the most important first: the claim that shows the mechanism, and then those that add detail. */
     public static List<Claim> ranked(List<Claim> story) {
-        List<Claim> rest = new ArrayList<>(story);
+        List<Claim> candidates = new ArrayList<>(story);
         Claim outcome = outcome(story).orElse(null);
-        rest.remove(outcome);
+        candidates.remove(outcome);
         // Of the plain facts, only the end of a lease and a change of the ring show a mechanism.
-        rest.removeIf(claim -> claim instanceof EventClaim.Stated stated
+        candidates.removeIf(claim -> claim instanceof EventClaim.Stated stated
                 && !(stated.noted().fact() instanceof Fact.Ring)
                 && !(stated.noted().fact() instanceof Fact.Lease lease
                         && lease.change() == Fact.Lease.Change.EXPIRED));
         if (outcome instanceof TransactionClaim.Deadlock) {
-            rest.removeIf(EventClaim.Disturbed.class::isInstance);
+            candidates.removeIf(EventClaim.Disturbed.class::isInstance);
         }
-        Claims steps = new Claims(rest);
+        Claims steps = new Claims(candidates);
         List<Class<?>> mechanism = MECHANISMS.stream()
                 .filter(kinds -> steps.has(kinds.getFirst()))
                 .findFirst()
                 .orElse(List.of());
         List<Claim> selected = new ArrayList<>();
         for (Class<?> kind : mechanism) {
-            steps.last(kind).map(Claim.class::cast).filter(rest::remove).ifPresent(selected::add);
+            steps.last(kind).map(Claim.class::cast).filter(candidates::remove).ifPresent(selected::add);
         }
         boolean isWait = outcome instanceof OutageClaim
                 && selected.stream().limit(1).noneMatch(CoordinationClaim.class::isInstance);
@@ -337,10 +338,10 @@ public final class ShortAnswer {
                     .toList();
         }
         Interval time = stretches.getFirst().time();
-        Stream<OutageClaim.TimedOut> late = steps.all(OutageClaim.TimedOut.class)
+        Stream<OutageClaim.TimedOut> timeouts = steps.all(OutageClaim.TimedOut.class)
                 .filter(timedOut ->
                         time.overlapNanos(timedOut.atNanos() - timedOut.nanos(), timedOut.atNanos())
                                 > 0);
-        return Stream.concat(longest.stream().limit(2), late).toList();
+        return Stream.concat(longest.stream().limit(2), timeouts).toList();
     }
 }

@@ -7,12 +7,16 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 
 /**
- * The version that a node gave to a client's change.
+ * The version that a node gave to a client's change, with the clock reading behind it. Stories use
+ * it to show how a wrong clock let an older write win.
  *
- * @param readNanos when the node began the step and read its clock; a step that waits for a disk ends later
- * @param stamper the party whose clock was read: the node, or else the client when it sent the change
+ * @param readNanos when the node began the step and read its clock; a step that waits for a disk
+ *     ends later
+ * @param stamper the party whose clock was read: the node, or else the client when it sent the
+ *     change
  * @param value the value of the object in this version
- * @param unitNanos the time that one step of the version's number stands for; 0 if it is no timestamp
+ * @param unitNanos the time that one step of the version's number stands for; 0 if it is no
+ *     timestamp
  * @param byClock whether the number is what the stamper's wall clock showed
  * @param errorNanos how far that clock was ahead then
  */
@@ -33,7 +37,7 @@ public record Stamp(
         return unitNanos > 0;
     }
 
-    /** {@code 1.505 s}, precise enough to differ from the other stamp; or the plain number. */
+    /** The version's number as text: a time such as {@code 1.505 s}, with enough digits to differ from the other stamp, or else the plain number. */
     public String text(Stamp other) {
         return isTime()
                 ? SimTime.moment(
@@ -46,7 +50,7 @@ public record Stamp(
         return error(errorNanos);
     }
 
-    /** This stamp, in the unit of a rival timestamp. A number that competes with a timestamp is one, too, even if its node had counted on from an earlier one. */
+    /** This stamp, read as a time if the other stamp is one. A counter that competes with a timestamp has been counted on from an earlier timestamp. */
     public Stamp comparedWith(Stamp other) {
         return isTime()
                 ? this

@@ -12,7 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * How often parties did the same thing to others, from the first time to the last.
+ * Counts a repeated action, such as refusals or lost messages, so that a story can tell all
+ * repetitions in one sentence.
  *
  * @param by the parties that did it
  * @param to the parties to whom they did it

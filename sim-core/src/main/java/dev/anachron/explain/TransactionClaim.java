@@ -9,7 +9,7 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A claim about the statements, locks and commits of transactions. */
+/** The steps of a story about transactions: their statements, locks and commits, and the anomaly or wait that followed. */
 public sealed interface TransactionClaim extends Claim {
     /** A transaction with its number in all verdicts and stories of the run. */
     record Named(int number, Operation operation) {
@@ -19,7 +19,7 @@ public sealed interface TransactionClaim extends Claim {
         }
     }
 
-    /** A claim that something happened to one transaction. Conclusions follow these, and have the time of the last step. */
+    /** A claim that something happened to one transaction. */
     interface OfTransaction extends OfOperation {
         Named who();
 
@@ -55,9 +55,10 @@ public sealed interface TransactionClaim extends Claim {
     }
 
     /**
-     * The attempt began that committed, after this many aborts.
+     * A transaction began its successful attempt, after this many aborts.
      *
-     * @param afterOthers whether transactions that the story leaves out committed since its first attempt
+     * @param afterOthers whether transactions that the story leaves out committed since its first
+     *     attempt
      */
     record Retried(long atNanos, Named who, long aborts, boolean afterOthers)
             implements TransactionClaim, OfTransaction {}
@@ -126,7 +127,7 @@ public sealed interface TransactionClaim extends Claim {
     record SplitSnapshot(long atNanos, TransactionStepClaim first, TransactionStepClaim second)
             implements TransactionClaim {}
 
-    /** A transaction that had missed a committed write passed a validation that does not look for all of those. */
+    /** A transaction missed a committed write and still passed validation, because that validation does not look for such conflicts. */
     record Unchecked(long atNanos, TransactionStepClaim commit) implements TransactionClaim {}
 
     /**
@@ -181,8 +182,8 @@ public sealed interface TransactionClaim extends Claim {
      * A client waited for the locks of one transaction, from the first wait on.
      *
      * @param attempts how many of its attempts waited
-     * @param holder the step at which the holder stood halfway through that time
-     * @param stop of the holder's coordinator then; null if it ran, or does not matter
+     * @param holder the last step of the lock's holder at the middle of the wait
+     * @param stop the crash or pause of the holder's coordinator; null if none matters
      */
     record Blocked(
             long atNanos,
@@ -197,7 +198,7 @@ public sealed interface TransactionClaim extends Claim {
     record OwnWait(long atNanos, TransactionStepClaim sleep, long waitedNanos)
             implements TransactionClaim {}
 
-    /** Beside the story: the aborts of the run, and how many had the same ground as this one. */
+    /** An extra remark: the {@code total} of aborts in the run, and how many had the same reason as the example. */
     record AbortCount(long atNanos, TransactionStepClaim example, long alike, long total)
             implements TransactionClaim {}
 }

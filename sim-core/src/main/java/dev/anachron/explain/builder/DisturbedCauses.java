@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the unusual messages among the causes of a story's decisive events: outdated ones, and ones that a fault held up or altered. */
+/** Adds to a story the unusual messages that led to its decisive events: messages of an old epoch, and messages that a fault delayed or altered. */
 record DisturbedCauses(StoryBuilder story) {
     private static final int MESSAGES_AT_MOST = 3;
 
@@ -43,12 +43,12 @@ record DisturbedCauses(StoryBuilder story) {
                             .findFirst())
                     .ifPresent(found::add);
         }
-        Claims kept = new Claims(found.stream().limit(MESSAGES_AT_MOST).toList());
-        kept.list().forEach(story::add);
-        kept.all(EventClaim.Disturbed.class)
+        Claims selected = new Claims(found.stream().limit(MESSAGES_AT_MOST).toList());
+        selected.list().forEach(story::add);
+        selected.all(EventClaim.Disturbed.class)
                 .flatMap(late -> WakeOrder.of(late.message(), story).overtaker().stream())
-                .filter(order -> kept.all(EventClaim.Disturbed.class)
-                        .noneMatch(disturbed -> disturbed.message().equals(order.message())))
+                .filter(overtaker -> selected.all(EventClaim.Disturbed.class)
+                        .noneMatch(disturbed -> disturbed.message().equals(overtaker.message())))
                 .forEach(story::add);
     }
 

@@ -32,7 +32,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The story of a broken invariant or rule: the facts that contradict it, and the decision that led to them. */
+/**
+ * Builds the story of a broken invariant or protocol rule, such as two leaders in one term. It
+ * starts from the facts that contradict each other, and asks the finder for that rule which wrong
+ * decision led to them.
+ */
 public final class FactStory {
     private static final int LEADERS_AT_MOST = 2;
 
@@ -48,38 +52,39 @@ public final class FactStory {
         this.lostEntries = new LostEntrySteps(facts);
     }
 
-    /** Tells of some facts; the last one broke the invariant. */
-    public static List<Claim> of(List<Noted> shown, StoryBuilder story) {
-        Noted last = shown.getLast();
+    /** Returns the story of facts that together break an invariant; the last fact broke it. */
+    public static List<Claim> of(List<Noted> evidence, StoryBuilder story) {
+        Noted last = evidence.getLast();
         FactStory teller = new FactStory(story);
         return teller.end(
-                shown,
-                shown.size() == 1
+                evidence,
+                evidence.size() == 1
                         ? teller.stepsForOneFact(last)
-                        : teller.stepsForTwoFacts(shown.getFirst(), last),
-                conclusion(shown));
+                        : teller.stepsForTwoFacts(evidence.getFirst(), last),
+                conclusion(evidence));
     }
 
     /** The last claim about facts that contradict an invariant. */
-    public static Claim conclusion(List<Noted> shown) {
-        long endNanos = shown.stream().mapToLong(Noted::atNanos).max().orElseThrow();
-        boolean disagree = shown.size() == 2
-                && shown.stream()
+    public static Claim conclusion(List<Noted> evidence) {
+        long endNanos = evidence.stream().mapToLong(Noted::atNanos).max().orElseThrow();
+        boolean disagree = evidence.size() == 2
+                && evidence.stream()
                         .allMatch(noted -> noted.fact() instanceof Fact.Chosen
                                 || noted.fact() instanceof Fact.Apply);
         return disagree
-                ? new Disagreed(endNanos, shown.get(0), shown.get(1))
-                : new Conclusion.Broken(endNanos, shown);
+                ? new Disagreed(endNanos, evidence.get(0), evidence.get(1))
+                : new Conclusion.Broken(endNanos, evidence);
     }
 
     /** Tells of the step that broke a rule. */
     public static List<Claim> of(Violation.BrokenStep broken, StoryBuilder story) {
-        return new FactStory(story).ofRule(broken.rule(), broken.step());
+        return new FactStory(story).tellRule(broken.rule(), broken.step());
     }
 
-    private List<Claim> ofRule(StepRule rule, BrokenRule broken) {
-        // A rule's check sees facts before a slow disk lets them into the trace.
-        List<Noted> shown = broken.facts().stream()
+    private List<Claim> tellRule(StepRule rule, BrokenRule broken) {
+        // A slow disk may delay a fact, so the trace can hold it later than the rule's check saw
+        // it.
+        List<Noted> evidence = broken.facts().stream()
                 .flatMap(seen -> story.trace()
                         .of(Noted.class)
                         .filter(noted -> noted.atNanos() >= seen.atNanos()
@@ -87,29 +92,29 @@ public final class FactStory {
                                 && noted.fact().equals(seen.fact()))
                         .limit(1))
                 .toList();
-        boolean known = !shown.isEmpty()
-                && shown.size() == broken.facts().size()
+        boolean inTrace = !evidence.isEmpty()
+                && evidence.size() == broken.facts().size()
                 && !story.trace().shards().divided();
         List<? extends Claim> steps =
-                known ? ofStep(rule, shown.getFirst(), shown.getLast()) : List.of();
+                inTrace ? stepsForRule(rule, evidence.getFirst(), evidence.getLast()) : List.of();
         return end(
-                shown,
+                evidence,
                 steps,
                 new RuleBroken(broken.atNanos(), rule, steps.isEmpty() ? broken.step() : ""));
     }
 
-    private List<? extends Claim> ofStep(StepRule rule, Noted first, Noted last) {
+    private List<? extends Claim> stepsForRule(StepRule rule, Noted first, Noted last) {
         VoteSteps votes = new VoteSteps(facts);
         ProposalSteps proposals = new ProposalSteps(facts);
         return switch (rule) {
             case ONE_VOTE_PER_TERM -> votes.twice(first, last);
-            case ELECTION_RESTRICTION -> list(votes.forOlderLog(last));
+            case ELECTION_RESTRICTION -> asList(votes.forOlderLog(last));
             case ELECTED_BY_QUORUM -> votes.ofRivals(List.of(last));
-            case COMMITTED_ON_QUORUM, COMMITTED_IN_OWN_TERM -> ofCommit(first, last);
+            case COMMITTED_ON_QUORUM, COMMITTED_IN_OWN_TERM -> stepsForCommit(first, last);
             case ACKNOWLEDGED_ENTRIES_STAY ->
                 last.fact() instanceof Fact.Recover
-                        ? list(new DiskSteps(facts).forgot(first, last))
-                        : list(new EntryLosses(facts).ofRemoval(last));
+                        ? asList(new DiskSteps(facts).forgot(first, last))
+                        : asList(new EntryLosses(facts).ofRemoval(last));
             case PROMISES_NEVER_FALL ->
                 !first.equals(last)
                                 && first.fact() instanceof Fact.Accepted
@@ -123,14 +128,14 @@ public final class FactStory {
                         : stepsForTwoFacts(first, last);
             case CHOSEN_BY_QUORUM -> List.of(ballots(last).quorum(last));
             case ONE_STATE_PER_POSITION, EXECUTED_ONCE ->
-                list(logs.repeatedAfterSnapshot(last).or(() -> logs.repeatedAfterSnapshot(first)));
+                asList(logs.repeatedAfterSnapshot(last).or(() -> logs.repeatedAfterSnapshot(first)));
             case READS_SEE_COMMITS, READS_CONFIRMED_BY_QUORUM ->
-                list(new EarlyReads(facts).of(last, askedNanos(last)));
+                asList(new EarlyReads(facts).of(last, askedNanos(last)));
             case TERMS_NEVER_FALL, TRUE_MATCH_INDEX, SAFE_RECONFIGURATION -> List.of();
         };
     }
 
-    private static List<Claim> list(Optional<? extends Claim> step) {
+    private static List<Claim> asList(Optional<? extends Claim> step) {
         return step.isEmpty() ? List.of() : List.of(step.get());
     }
 
@@ -146,17 +151,17 @@ public final class FactStory {
                 .orElse(0L);
     }
 
-    private List<Claim> ofCommit(Noted commit, Noted last) {
-        Fact.Append entry = commit.fact() instanceof Fact.Commit up
-                ? facts.before(commit, commit.node()).entry(up.index())
+    private List<Claim> stepsForCommit(Noted commit, Noted last) {
+        Fact.Append entry = commit.fact() instanceof Fact.Commit committed
+                ? facts.before(commit, commit.node()).entry(committed.index())
                 : Contents.entry(commit.fact());
         return entry == null ? List.of() : lostEntries.of(entry, last.atNanos(), false);
     }
 
     private List<Claim> stepsForOneFact(Noted noted) {
         return noted.fact() instanceof Fact.Truncate
-                ? list(new EntryLosses(facts).ofRemoval(noted))
-                : list(logs.outOfOrder(noted));
+                ? asList(new EntryLosses(facts).ofRemoval(noted))
+                : asList(logs.outOfOrder(noted));
     }
 
     private List<Claim> stepsForTwoFacts(Noted first, Noted last) {
@@ -175,7 +180,7 @@ public final class FactStory {
                     ? List.of()
                     : ballots(last).of(firstEntry.content(), lastEntry.content());
         } else if (firstEntry.equals(lastEntry)) {
-            return ofKept(last, 1).or(() -> ofKept(first, 1)).orElse(List.of());
+            return stepsForKept(last, 1).or(() -> stepsForKept(first, 1)).orElse(List.of());
         }
         List<Noted> rivals = leaders(last.atNanos())
                 .filter(noted -> NodeFacts.epoch(noted) == firstEntry.entry().epoch())
@@ -185,8 +190,8 @@ public final class FactStory {
             return new VoteSteps(facts).ofRivals(rivals);
         }
         Noted older = lastEntry.entry().epoch() < firstEntry.entry().epoch() ? last : first;
-        return ofKept(last, 0)
-                .or(() -> ofKept(first, 0))
+        return stepsForKept(last, 0)
+                .or(() -> stepsForKept(first, 0))
                 .or(() -> Stream.of(last, first)
                         .flatMap(noted ->
                                 logs.misplaced(noted, firstEntry.entry().position()).stream())
@@ -195,8 +200,8 @@ public final class FactStory {
                 .orElseGet(() -> lostEntries.of(Contents.entry(older), last.atNanos(), false));
     }
 
-    /** Tells where an entry came from that a node should have removed. That entry is {@code before} places before the entry of the fact. */
-    private Optional<List<Claim>> ofKept(Noted noted, int before) {
+    /** The steps by which a node stored and then kept a conflicting entry. {@code before} is 0 for the fact's own entry, 1 for the previous one. */
+    private Optional<List<Claim>> stepsForKept(Noted noted, int before) {
         return Optional.ofNullable(facts.before(noted, noted.node())
                         .entry(Contents.entry(noted).entry().position() - before))
                 .flatMap(entry -> logs.keptConflicting(noted, entry))
@@ -223,20 +228,20 @@ public final class FactStory {
                 .filter(noted -> noted.atNanos() <= untilNanos);
     }
 
-    private List<Claim> end(List<Noted> shown, List<? extends Claim> steps, Claim conclusion) {
+    private List<Claim> end(List<Noted> evidence, List<? extends Claim> steps, Claim conclusion) {
         if (steps.stream().noneMatch(Proposed.class::isInstance)) {
             StoryBuilder.last(leaders(conclusion.atNanos()).toList(), LEADERS_AT_MOST)
                     .forEach(story::state);
         }
         steps.forEach(story::add);
         if (steps.stream().noneMatch(Quorum.class::isInstance)) {
-            shown.forEach(story::state);
+            evidence.forEach(story::state);
         }
         if (steps.isEmpty()) {
-            shown.forEach(story::goBackFrom);
+            evidence.forEach(story::goBackFrom);
         }
         long sinceNanos = Stream.concat(
-                        shown.stream().map(Noted::atNanos), steps.stream().map(Claim::atNanos))
+                        evidence.stream().map(Noted::atNanos), steps.stream().map(Claim::atNanos))
                 .reduce(conclusion.atNanos(), Math::min);
         return story.end(sinceNanos, conclusion.atNanos(), conclusion);
     }

@@ -27,9 +27,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Follows messages to their ends, and counts those that ended alike. */
+/**
+ * Finds out what became of the messages that a story needs, such as lost, held or late, and groups
+ * equal ends into {@code Path.Messages} claims. A caller picks messages with {@link #follow},
+ * passes each trace event to {@link #take}, and then reads {@link #ends}.
+ */
 public final class MessageEnds {
-    /** Shorter times are usual between regions. */
+    /** A message counts as late from this latency on, since shorter latencies are usual between regions. */
     private static final long LONG_NANOS = 100 * SimTime.MILLI;
 
     private final StoryBuilder story;
@@ -52,7 +56,7 @@ public final class MessageEnds {
         underWay.put(sent.id(), sent);
     }
 
-    /** Follows a message whose usual time on its way explains nothing. */
+    /** Follows a message, but does not count it merely because it was still on its way when it was needed. */
     public void followIfDisturbed(Sent sent) {
         follow(sent);
         notAwaited.add(sent.id());
@@ -93,14 +97,14 @@ public final class MessageEnds {
         return null;
     }
 
-    /** Counts the end of a message that was not dropped, if that end is unusual. {@code got} is null if the run ended first. */
-    private void classify(Sent sent, @Nullable Disturbance disturbance, @Nullable Delivered got) {
-        long arrivedNanos = got == null ? SimTime.NEVER : got.arrivedNanos();
-        long handledNanos = got == null ? SimTime.NEVER : got.atNanos();
+    /** Counts the end of a message that was not dropped, if that end is unusual. {@code delivery} is null if the run ended first. */
+    private void classify(Sent sent, @Nullable Disturbance disturbance, @Nullable Delivered delivery) {
+        long arrivedNanos = delivery == null ? SimTime.NEVER : delivery.arrivedNanos();
+        long handledNanos = delivery == null ? SimTime.NEVER : delivery.atNanos();
         Span<ProcessChanged> stop =
-                story.timeline().stop(sent.to(), got == null ? sent.atNanos() : arrivedNanos);
+                story.timeline().stop(sent.to(), delivery == null ? sent.atNanos() : arrivedNanos);
         boolean missed = !notAwaited.remove(sent.id()) && handledNanos > untilNanos;
-        End waited = missed && got != null ? waitAtReceiver(sent, got) : null;
+        End waited = missed && delivery != null ? waitAtReceiver(sent, delivery) : null;
         Effect effect = disturbance == null ? null : disturbance.effect();
         boolean delayed = effect == Effect.HELD || effect == Effect.DELAYED;
         if (disturbance != null && delayed && (waited == null || arrivedNanos > untilNanos)) {
@@ -109,7 +113,7 @@ public final class MessageEnds {
             count(sent, End.RECEIVER_PAUSED, stop.began().fault(), SimTime.NEVER);
         } else if (waited != null) {
             count(sent, waited, TraceEvent.NO_FAULT, handledNanos);
-        } else if (got != null && arrivedNanos - sent.atNanos() >= LONG_NANOS) {
+        } else if (delivery != null && arrivedNanos - sent.atNanos() >= LONG_NANOS) {
             count(sent, End.LATE, TraceEvent.NO_FAULT, arrivedNanos);
         } else if (missed) {
             End end = arrivedNanos > untilNanos ? End.UNDER_WAY : End.LATE;
@@ -118,8 +122,8 @@ public final class MessageEnds {
     }
 
     /** Why a message waited at its receiver; null if the longest part of the message's time went to its link. */
-    private @Nullable End waitAtReceiver(Sent sent, Delivered got) {
-        return switch (paths.before(got, sent.atNanos()).getFirst().kind()) {
+    private @Nullable End waitAtReceiver(Sent sent, Delivered delivery) {
+        return switch (paths.before(delivery, sent.atNanos()).getFirst().kind()) {
             case DISK_QUEUE -> End.BEHIND_DISK;
             case QUEUE -> End.QUEUED;
             case PAUSE -> End.RECEIVER_PAUSED;

@@ -8,9 +8,9 @@ import dev.anachron.explain.EventClaim;
 import java.util.Comparator;
 import java.util.List;
 
-/** Finds the faults that a story leaves out. A hunt may need dozens of faults to set the stage for one wrong decision, and they must not bury that decision. */
+/** Finds the fault steps to drop from a story about a consensus decision. A run may have dozens of faults; only the seven most important steps stay. */
 final class MinorFaults {
-    private static final int KEPT = 7;
+    private static final int STEPS_KEPT = 7;
 
     private MinorFaults() {}
 
@@ -24,7 +24,7 @@ final class MinorFaults {
                         step instanceof EventClaim.Fault || step instanceof EventClaim.Processes)
                 .sorted(Comparator.comparingInt((Claim step) -> rank(step, story))
                         .thenComparingLong(step -> -step.atNanos()))
-                .skip(KEPT)
+                .skip(STEPS_KEPT)
                 .toList();
     }
 

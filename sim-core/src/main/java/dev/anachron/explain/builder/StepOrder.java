@@ -21,36 +21,36 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Puts steps in the order of time. Within an instant, a cause comes before its effects. */
+/** Sorts the steps of a story by time. Steps of the same instant follow the order of the trace, so that a cause comes before its effects. */
 final class StepOrder {
     private StepOrder() {}
 
     static void sort(List<Claim> steps, Events events) {
         steps.sort(Comparator.comparingLong(Claim::atNanos).thenComparingInt(StepOrder::rank));
-        // The steps whose events are known take each other's places in the order of the trace.
+        // Steps with a place in the trace are reordered among themselves; the others stay.
         Map<Claim, Long> places = places(steps, events);
-        List<Claim> known = steps.stream()
+        List<Claim> placed = steps.stream()
                 .filter(places::containsKey)
                 .sorted(Comparator.comparingLong(step -> places.getOrDefault(step, 0L)))
                 .toList();
         int next = 0;
         for (int i = 0; i < steps.size(); i++) {
             if (places.containsKey(steps.get(i))) {
-                steps.set(i, known.get(next++));
+                steps.set(i, placed.get(next++));
             }
         }
     }
 
-    /** For steps that share their instant, the number of facts and deliveries up to their events. */
+    /** For steps that share an instant, their places in the trace. Facts and deliveries get even places, other events the odd ones between. */
     private static Map<Claim, Long> places(List<Claim> steps, Events events) {
         SortedMap<Long, List<Claim>> tied = steps.stream()
                 .filter(step -> event(step) != null)
                 .collect(Collectors.groupingBy(Claim::atNanos, TreeMap::new, Collectors.toList()));
         tied.values().removeIf(tie -> tie.size() < 2);
-        boolean messages = tied.values().stream()
+        boolean needsMessages = tied.values().stream()
                 .flatMap(List::stream)
                 .anyMatch(step -> event(step) instanceof Delivered);
-        Iterable<? extends TraceEvent> needed = messages ? events : events.insights();
+        Iterable<? extends TraceEvent> needed = needsMessages ? events : events.insights();
         Map<Claim, Long> places = new LinkedHashMap<>();
         long place = 0;
         for (TraceEvent event : needed) {
@@ -59,11 +59,11 @@ final class StepOrder {
             }
             // A fault and the changes of processes that it makes share a place, so that their ranks
             // decide.
-            boolean counts = event instanceof Noted || event instanceof Delivered;
-            place += counts ? 2 : 0;
+            boolean hasOwnPlace = event instanceof Noted || event instanceof Delivered;
+            place += hasOwnPlace ? 2 : 0;
             for (Claim step : tied.getOrDefault(event.atNanos(), List.of())) {
                 if (isSame(event, event(step))) {
-                    places.putIfAbsent(step, counts ? place : place + 1);
+                    places.putIfAbsent(step, hasOwnPlace ? place : place + 1);
                 }
             }
         }

@@ -71,7 +71,7 @@ public final class StoryBuilder {
         add(EventClaim.Stated.of(noted));
     }
 
-    /** States the last few facts of a node up to a moment, and returns them. */
+    /** Adds the last few facts of a node up to a moment as steps, and returns them. */
     public List<Noted> stateLastFacts(NodeId node, long untilNanos) {
         List<Noted> ofNode = facts.upTo(untilNanos)
                 .filter(noted -> noted.node().equals(node))
@@ -81,7 +81,7 @@ public final class StoryBuilder {
         return latest;
     }
 
-    /** The story will say what was unusual about the messages that led to this event. */
+    /** Marks an event as decisive, so that {@link #end} adds the unusual messages that led to it. */
     public void goBackFrom(TraceEvent event) {
         decisive.add(event);
     }
@@ -115,7 +115,8 @@ public final class StoryBuilder {
     }
 
     /**
-     * The steps and then the conclusion, if there is one.
+     * Completes the story with decisions and faults, and returns its steps in the order of time,
+     * followed by the conclusion if there is one.
      *
      * @param sinceNanos faults that had ended before are left out, unless a step names them
      * @param untilNanos later faults are left out

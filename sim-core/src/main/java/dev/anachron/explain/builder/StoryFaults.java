@@ -62,7 +62,7 @@ public final class StoryFaults {
         return strike != null && strike.description().type() == FaultType.POWER_CUT;
     }
 
-    /** Whether a crash takes the writes that its node has not flushed. */
+    /** Whether a crash destroys the writes that its node has not flushed. */
     public boolean losesBuffer(ProcessChanged crash) {
         return part.trace().aftermath().crashesLoseWrites() || isPowerCut(crash);
     }
@@ -109,7 +109,7 @@ public final class StoryFaults {
                         && restart.fault() == strike.fault());
     }
 
-    /** The sentences of a strike's start and end. Unless the end has a sentence and is no disk's, what the strike did to processes follows. */
+    /** The steps of one strike: its start, its end, and its crashes and pauses. A told end replaces those, except for a fault of a disk. */
     private List<Claim> stepsOf(Span<FaultChanged> strike, long untilNanos) {
         List<Claim> steps = new ArrayList<>();
         boolean startTold = hasSentence(strike.began());
@@ -124,7 +124,7 @@ public final class StoryFaults {
                 return steps;
             }
         }
-        Map<List<Object>, List<ProcessChanged>> together = part.trace()
+        Map<List<Object>, List<ProcessChanged>> byMoment = part.trace()
                 .of(ProcessChanged.class)
                 .filter(change ->
                         change.fault() == strike.began().fault() && change.atNanos() <= untilNanos)
@@ -136,7 +136,7 @@ public final class StoryFaults {
                         LinkedHashMap::new,
                         Collectors.toList()));
         for (List<ProcessChanged> changes :
-                StoryBuilder.last(List.copyOf(together.values()), PROCESS_CHANGES_AT_MOST)) {
+                StoryBuilder.last(List.copyOf(byMoment.values()), PROCESS_CHANGES_AT_MOST)) {
             ProcessChanged first = changes.getFirst();
             steps.add(new EventClaim.Processes(
                     first.atNanos(),

@@ -18,9 +18,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The order in which a woken node handled one message and those of other senders.
+ * Explains a race after a pause. A resumed node handles its waiting messages in a new order; this
+ * finds the message that {@code message} overtook, or was overtaken by, so that the story can
+ * mention it.
  *
- * @param waited the messages that waited when the node woke, in the order of handling; empty if this one was not among them
+ * @param waited the messages that waited when the node woke, in the order of handling; empty if
+ *     this one was not among them
  */
 record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) {
     static WakeOrder of(Delivered message, StoryBuilder story) {
@@ -41,8 +44,9 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
     }
 
     /**
-     * Of the messages that came later, the one that matters most. That is the news of a later epoch, then the story's change, then
-     * another message of the story, then any from a node that had arrived earlier.
+     * The most relevant message that the node handled after this one. In order of preference: news
+     * of a later epoch, the story's change, another message of the story, or any message of a node
+     * that had arrived earlier.
      */
     Optional<Delivered> next() {
         List<Delivered> later = waited.stream()
@@ -55,20 +59,20 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
         return Stream.<Predicate<Delivered>>of(
                         delivered -> role != null && namesLaterEpoch(delivered, role),
                         delivered -> nodes.contains(delivered.from()) && bringsChange(delivered),
-                        delivered -> isFollowed(delivered) || isToldRequest(delivered),
+                        delivered -> isStoryMessage(delivered) || isStoryRequest(delivered),
                         delivered -> nodes.contains(delivered.from())
                                 && delivered.arrivedNanos() < message.arrivedNanos())
                 .flatMap(matters -> later.stream().filter(matters).findFirst().stream())
                 .findFirst();
     }
 
-    /** Says that another request of the story came first, although it had arrived later. */
+    /** The claim that another request of the story was handled before this message, although it had arrived later. */
     Optional<EventClaim.Disturbed> overtaker() {
         return waited.stream()
                 .takeWhile(delivered -> !delivered.equals(message))
                 .filter(delivered -> !delivered.from().equals(message.from())
                         && delivered.arrivedNanos() > message.arrivedNanos()
-                        && isToldRequest(delivered))
+                        && isStoryRequest(delivered))
                 .findFirst()
                 .flatMap(first -> story.trace()
                         .of(Sent.class)
@@ -78,7 +82,7 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
                                 first.atNanos(), first, sent.atNanos(), message)));
     }
 
-    private boolean isToldRequest(Delivered request) {
+    private boolean isStoryRequest(Delivered request) {
         return story.steps()
                 .all(Claim.OfOperation.class)
                 .map(Claim.OfOperation::operation)
@@ -99,7 +103,7 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
                         other.message(), made.change().version()));
     }
 
-    private boolean isFollowed(Delivered other) {
+    private boolean isStoryMessage(Delivered other) {
         return story.steps()
                 .all(Path.Messages.class)
                 .anyMatch(messages -> messages.by().contains(other.from())

@@ -21,16 +21,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the decision by which an instance of Paxos or PBFT got a second value. */
+/** Finds the story steps by which one instance of Paxos or PBFT got two different values: the wrong proposal, and the quorum behind each value. */
 public final class BallotSteps {
     private final NodeFacts facts;
 
     /** The acceptances and decisions of the instance, in order. */
-    private final List<Noted> all;
+    private final List<Noted> events;
 
     public BallotSteps(NodeFacts facts, long instance, long untilNanos) {
         this.facts = facts;
-        this.all = facts.upTo(untilNanos)
+        this.events = facts.upTo(untilNanos)
                 .filter(noted -> (noted.fact() instanceof Fact.Accepted
                                 || noted.fact() instanceof Fact.Chosen)
                         && Contents.entry(noted).entry().position() == instance)
@@ -49,10 +49,10 @@ public final class BallotSteps {
         return notes.stream().filter(noted -> noted.fact() instanceof Fact.Accepted);
     }
 
-    /** The steps for a decided value and the first other one that was decided, or accepted after it; empty if there is none. */
+    /** The steps that explain a decided value and its first rival, which was decided too, or accepted later; empty if there is no rival. */
     List<Claim> ofValue(Described decided) {
         long ballot = outcome(decided).map(this::quorum).map(Quorum::ballot).orElse(0L);
-        return all.stream()
+        return events.stream()
                 .filter(noted -> !value(noted).equals(decided)
                         && (noted.fact() instanceof Fact.Chosen || ballot(noted) >= ballot))
                 .findFirst()
@@ -68,36 +68,36 @@ public final class BallotSteps {
                 .sorted(Comparator.comparingLong(Quorum::ballot).thenComparingLong(Quorum::atNanos))
                 .toList();
         List<Claim> steps = new ArrayList<>();
-        if (quorums.size() < 2 || acceptances(all).findAny().isEmpty()) {
+        if (quorums.size() < 2 || acceptances(events).findAny().isEmpty()) {
             return steps;
         }
         Quorum earlier = quorums.getFirst();
-        List<Noted> kept = acceptances(all)
+        List<Noted> ofFirstValue = acceptances(events)
                 .filter(noted -> value(noted).equals(value(earlier.noted()))
                         && ballot(noted) >= earlier.ballot())
                 .toList();
         // Later ballots rightly repeat the second value, so the mistake is in the lowest one.
-        Optional<Noted> rival = acceptances(all)
+        Optional<Noted> rival = acceptances(events)
                 .filter(noted -> !value(noted).equals(value(earlier.noted()))
                         && ballot(noted) >= earlier.ballot())
                 .sorted(Comparator.comparingLong(BallotSteps::ballot))
                 .findFirst();
-        if (rival.isPresent() && !kept.isEmpty()) {
+        if (rival.isPresent() && !ofFirstValue.isEmpty()) {
             ProposalSteps proposals = new ProposalSteps(facts);
             steps.addAll(
                     ballot(rival.get()) == earlier.ballot()
-                            ? proposals.ofOneBallot(kept.getFirst(), rival.get())
-                            : proposals.ofHigherBallot(kept, rival.get()));
+                            ? proposals.ofOneBallot(ofFirstValue.getFirst(), rival.get())
+                            : proposals.ofHigherBallot(ofFirstValue, rival.get()));
         }
         quorums.forEach(quorum -> miscounted(quorum).ifPresent(steps::add));
         steps.addAll(quorums);
         return steps;
     }
 
-    /** A reply from before the ballot that made up for a missing acceptor. */
+    /** Finds an old reply, to a request from before the ballot, that the deciding node counted in place of a missing acceptor. */
     private Optional<ConsensusClaim.Miscounted> miscounted(Quorum quorum) {
         Noted decision = quorum.noted();
-        return acceptances(all)
+        return acceptances(events)
                 .filter(noted -> quorum.byMinority()
                         && decision.fact() instanceof Fact.Chosen
                         && noted.node().equals(decision.node())
@@ -113,16 +113,17 @@ public final class BallotSteps {
     /** The first decision for a value, or else its last acceptance. */
     private Optional<Noted> outcome(Described value) {
         List<Noted> ofValue =
-                all.stream().filter(noted -> value(noted).equals(value)).toList();
+                events.stream().filter(noted -> value(noted).equals(value)).toList();
         return ofValue.stream()
                 .filter(noted -> noted.fact() instanceof Fact.Chosen)
                 .findFirst()
                 .or(() -> ofValue.stream().reduce((_, later) -> later));
     }
 
+    /** The nodes that had accepted the decided value, in its first ballot with a majority, or else in the ballot with most acceptors. */
     public Quorum quorum(Noted decision) {
         SortedMap<Long, SortedSet<NodeId>> byBallot = new TreeMap<>();
-        acceptances(all.subList(0, all.indexOf(decision) + 1))
+        acceptances(events.subList(0, events.indexOf(decision) + 1))
                 .filter(noted -> value(noted).equals(value(decision)))
                 .forEach(noted -> byBallot.computeIfAbsent(ballot(noted), _ -> new TreeSet<>())
                         .add(noted.node()));

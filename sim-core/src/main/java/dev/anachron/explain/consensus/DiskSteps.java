@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether a node had saved what it acknowledged and then lost in a crash. */
+/** Explains how a node lost an acknowledged entry in a crash: it had never saved the entry, or a fault destroyed the saved data. */
 public record DiskSteps(NodeFacts facts) {
-    /** The claim that a node lost an entry in a crash; empty if the node had not acknowledged it, if the trace records no saves, or if its records do not show what they contain. */
+    /** The claim that a node lost an entry in a crash; empty if it had not acknowledged the entry, or if the trace does not show what it saved. */
     Optional<Forgot> forgot(Noted stored, long crashNanos) {
         Trace trace = facts.part().trace();
         if (!isAcknowledged(stored, crashNanos)
@@ -40,17 +40,17 @@ public record DiskSteps(NodeFacts facts) {
             } else if (event instanceof Saved saved) {
                 boolean byNode =
                         saved.node().equals(stored.node()) && saved.atNanos() >= sinceNanos;
-                boolean has = has(saved, stored);
-                if (byNode && has) {
+                boolean hasEntry = contains(saved, stored);
+                if (byNode && hasEntry) {
                     return Optional.of(new Forgot(
                             stored.atNanos(),
                             stored,
                             true,
                             crashNanos,
-                            fault(stored.node(), crashNanos)));
+                            faultThatLostData(stored.node(), crashNanos)));
                 }
                 savedAny |= byNode;
-                recognised |= has;
+                recognised |= hasEntry;
             }
         }
         return savedAny && !recognised
@@ -59,7 +59,7 @@ public record DiskSteps(NodeFacts facts) {
     }
 
     /** The fault that took saved data from a node; null unless exactly one faulty disk or lost buffer can have done so. */
-    private @Nullable FaultChanged fault(NodeId node, long crashNanos) {
+    private @Nullable FaultChanged faultThatLostData(NodeId node, long crashNanos) {
         ClusterTimeline timeline = facts.part().timeline();
         List<FaultChanged> suspects = timeline.crashes(node, crashNanos)
                 .limit(1)
@@ -83,7 +83,7 @@ public record DiskSteps(NodeFacts facts) {
                 && fault.parties().contains(crash.began().node());
     }
 
-    private static boolean has(Saved saved, Noted stored) {
+    private static boolean contains(Saved saved, Noted stored) {
         return stored.fact() instanceof Fact.Snapshot snapshot
                 ? DescriptionSearch.saysVersion(saved.durable(), snapshot.last())
                 : new Contents(saved.durable()).has(Contents.entry(stored));

@@ -10,11 +10,11 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Optional;
 
-/** Finds why a leader answered a read too soon. */
+/** Explains a stale read from a leader's own state: the leader was deposed without knowing it, or was too new to know all commits. */
 public record EarlyReads(NodeFacts facts) {
     /**
-     * A deposed leader counted a reply that must not count, or a new leader had not yet executed an entry of its own epoch; empty
-     * if neither happened.
+     * The claim that a deposed leader confirmed its role with an old reply, or that a new leader
+     * had not yet executed an entry of its own epoch; empty if neither happened.
      *
      * @param askedNanos when the client sent the read
      */

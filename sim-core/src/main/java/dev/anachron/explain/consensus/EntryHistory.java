@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one entry through all logs: its commit, its losses, and the later leaders without it. */
+/** Replays a run to collect the history of one log entry for a story: its commit, the nodes that lost it, and the later leaders without it. */
 final class EntryHistory implements ClusterTimeline.Observer {
     private final Fact.Append entry;
     private final EntryPresence presence;
@@ -49,7 +49,7 @@ final class EntryHistory implements ClusterTimeline.Observer {
     /**
      * A node lost the entry.
      *
-     * @param by null for a crash
+     * @param by the fact with which the node removed the entry; null for a crash
      * @param holders the nodes that still had it
      */
     record Loss(long atNanos, Noted stored, @Nullable Noted by, List<NodeId> holders) {}
@@ -98,24 +98,24 @@ final class EntryHistory implements ClusterTimeline.Observer {
 
     private @Nullable Committed committed(Noted noted, ReplicaState state) {
         long index = switch (noted.fact()) {
-            case Fact.Commit up -> up.index();
+            case Fact.Commit advance -> advance.index();
             case Fact.Apply apply -> apply.entry().position();
             default -> 0;
         };
         if (index < entry.entry().position()) {
             return null;
         }
-        Fact.Append top = state.entry(index);
-        boolean old = noted.fact() instanceof Fact.Commit
+        Fact.Append lastCommitted = state.entry(index);
+        boolean ofOldEpoch = noted.fact() instanceof Fact.Commit
                 && state.leads()
-                && top != null
-                && top.entry().epoch() < state.term();
+                && lastCommitted != null
+                && lastCommitted.entry().epoch() < state.term();
         return new Committed(
                 noted.atNanos(),
                 noted,
                 entry,
                 state.term(),
-                old,
+                ofOldEpoch,
                 holders(),
                 facts.nodes(),
                 facts.members(noted).map(ConsensusClaim.Members::members).orElse(List.of()));

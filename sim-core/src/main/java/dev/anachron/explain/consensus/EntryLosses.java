@@ -21,7 +21,7 @@ public record EntryLosses(NodeFacts facts) {
     /** How many losses of one entry are examined. Each costs passes over the trace. */
     private static final int LOSSES_AT_MOST = 5;
 
-    /** The first wrong loss before the election of the next leader. A crash counts only on that leader or its voters, if they are known. */
+    /** The first unjustified loss before the next leader's election. If the voters are known, only crashes of that leader or its voters count. */
     Optional<Claim> beforeElection(
             Fact.Append entry, EntryHistory history, Optional<Noted> successor) {
         long untilNanos = successor.map(Noted::atNanos).orElse(SimTime.NEVER);
@@ -36,7 +36,7 @@ public record EntryLosses(NodeFacts facts) {
                         || loss.by() != null
                         || voters.contains(loss.stored().node()))
                 .limit(LOSSES_AT_MOST)
-                .flatMap(loss -> ifWrong(entry, loss).stream())
+                .flatMap(loss -> claimIfWrong(entry, loss).stream())
                 .findFirst();
     }
 
@@ -71,7 +71,7 @@ public record EntryLosses(NodeFacts facts) {
                 .flatMap(noted -> lastingLoss(node, Contents.entry(noted), untilNanos));
     }
 
-    /** The removal of a node's last entry, if the message behind it did not justify it. */
+    /** The claim that a node removed its last entry without a good reason; empty if the removal was justified. */
     public Optional<Claim> ofRemoval(Noted truncation) {
         LogState log = facts.before(truncation, truncation.node());
         return Optional.ofNullable(log.entry(log.lastIndex()))
@@ -79,7 +79,7 @@ public record EntryLosses(NodeFacts facts) {
                         .losses.stream()
                                 .filter(loss -> truncation.equals(loss.by()))
                                 .findFirst()
-                                .flatMap(loss -> ifWrong(entry, loss)));
+                                .flatMap(loss -> claimIfWrong(entry, loss)));
     }
 
     /** A node's last loss of an entry, if the node never got the entry back and the loss was wrong. */
@@ -89,14 +89,14 @@ public record EntryLosses(NodeFacts facts) {
                 .filter(loss ->
                         loss.stored().node().equals(node) && !history.holders().contains(node))
                 .reduce((_, later) -> later)
-                .flatMap(loss -> ifWrong(entry, loss));
+                .flatMap(loss -> claimIfWrong(entry, loss));
     }
 
     /**
      * The claim that a loss was wrong; empty if it was justified. A removal is wrong if an outdated message or the node's own
      * snapshot caused it, or if the sender had the entry too, unless the same handler stored the entry again.
      */
-    private Optional<Claim> ifWrong(Fact.Append entry, EntryHistory.Loss loss) {
+    private Optional<Claim> claimIfWrong(Fact.Append entry, EntryHistory.Loss loss) {
         Noted removal = loss.by();
         if (removal == null) {
             return new DiskSteps(facts)

@@ -31,7 +31,7 @@ public record LogSteps(NodeFacts facts) {
                 .map(message -> new KeptConflictingEntry(noted.atNanos(), noted, entry, message));
     }
 
-    /** The claim that a node's entry at an index, by the time of a fact, had come in a message for another index. */
+    /** The claim that a node stored an entry at {@code index} although the message had given it another index. Facts after {@code until} are ignored. */
     public Optional<Misplaced> misplaced(Noted until, long index) {
         return facts.upTo(until)
                 .filter(noted -> noted.node().equals(until.node())

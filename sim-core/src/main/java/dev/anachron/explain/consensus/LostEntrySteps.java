@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the decisions by which a cluster lost an entry of its log: a node's loss, a wrong election or a wrong commit. */
+/** Finds the story steps that explain why a cluster lost a log entry: one node lost it, an election was wrong, or the commit was wrong. */
 public record LostEntrySteps(NodeFacts facts) {
     /**
      * Why an entry did not last, followed by its commit and the election of a leader without it; empty if no decision stands out.
@@ -66,7 +66,7 @@ public record LostEntrySteps(NodeFacts facts) {
         elected.flatMap(new VoteSteps(facts)::shortfall).ifPresent(steps::add);
         Optional.ofNullable(commit).flatMap(this::whyWithoutMajority).ifPresent(steps::add);
         if (new Claims(steps).has(ConsensusClaim.Members.class)) {
-            // If one decision rests on a list of members, the lists of both are told.
+            // If the election or the commit used a list of members, tell the lists of both.
             Stream.concat(successor.stream(), Stream.ofNullable(commit).map(Committed::noted))
                     .forEach(noted -> facts.members(noted).ifPresent(steps::add));
         }
@@ -86,7 +86,7 @@ public record LostEntrySteps(NodeFacts facts) {
                         .isPresent();
     }
 
-    /** A vote of a node with the entry for an older log, or else the choice of a leader although a voter had a newer log. */
+    /** The claim that a node with the entry voted for an older log, or else that the leader was appointed although a voter had a newer log. */
     private Optional<Claim> wrongChoice(Noted election, EntryHistory history) {
         VoteSteps voting = new VoteSteps(facts);
         return voting.votes(election).stream()

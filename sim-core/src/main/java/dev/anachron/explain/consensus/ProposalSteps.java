@@ -23,9 +23,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Goes back from a second value to its proposer, and to the replies that should have told it of the first one. */
+/**
+ * Explains how a Paxos proposer came to propose a second value for one instance. It finds the
+ * proposal in the trace, and then the promises that should have reported the first value.
+ */
 public record ProposalSteps(NodeFacts facts) {
-    private static final List<FaultType> DISKS = List.of(FaultType.DISK, FaultType.POWER_CUT);
+    private static final List<FaultType> DISK_FAULTS = List.of(FaultType.DISK, FaultType.POWER_CUT);
 
     /**
      * The first message with a proposal.
@@ -38,18 +41,18 @@ public record ProposalSteps(NodeFacts facts) {
     private Optional<Proposal> proposal(Noted accepted) {
         Fact.Append entry = Contents.entry(accepted);
         long id = facts.trigger(accepted).map(Delivered::id).orElse(-1L);
-        List<Sent> carriers = facts.upTo(Sent.class, accepted.atNanos())
+        List<Sent> withValue = facts.upTo(Sent.class, accepted.atNanos())
                 .filter(sent -> (sent.id() == id || sent.cause() == accepted.cause())
                         && new Contents(sent.message()).has(entry))
                 .toList();
         Optional<Sent> sentByAcceptor =
-                carriers.stream().filter(sent -> sent.id() != id).findFirst();
+                withValue.stream().filter(sent -> sent.id() != id).findFirst();
         // A promise may have the value, too, but only a proposal goes to several nodes.
         return sentByAcceptor
-                .filter(sent -> role(sent, accepted).isPresent())
-                .or(() -> carriers.stream().filter(this::isBroadcast).findFirst())
+                .filter(sent -> proposingRole(sent, accepted).isPresent())
+                .or(() -> withValue.stream().filter(this::isBroadcast).findFirst())
                 .map(sent -> new Proposal(
-                        sent, role(sent, accepted).map(TraceEvent.class::cast).orElse(sent)));
+                        sent, proposingRole(sent, accepted).map(TraceEvent.class::cast).orElse(sent)));
     }
 
     private boolean isBroadcast(Sent message) {
@@ -59,8 +62,8 @@ public record ProposalSteps(NodeFacts facts) {
                         && sent.message().type().equals(message.message().type()));
     }
 
-    /** The role with which the sender had the right to propose: that of a leader, or the second one of its ballot. */
-    private Optional<Noted> role(Sent sent, Noted accepted) {
+    /** The role that let the sender propose: leader, or the second role in this ballot, which a node notes when the first phase has ended. */
+    private Optional<Noted> proposingRole(Sent sent, Noted accepted) {
         List<Noted> roles = roles(BallotSteps.ballot(accepted), sent.atNanos())
                 .filter(noted -> noted.node().equals(sent.from()))
                 .toList();
@@ -90,11 +93,11 @@ public record ProposalSteps(NodeFacts facts) {
                 steps.add(proposed(proposal, accepted, round(replies(proposal), accepted)));
             });
         }
-        List<Noted> theirs = roles.stream()
+        List<Noted> proposerRoles = roles.stream()
                 .filter(role -> proposers.size() == 2 && proposers.contains(role.node()))
                 .toList();
-        theirs.stream()
-                .map(role -> sameBallot(theirs.get(0), role))
+        proposerRoles.stream()
+                .map(role -> sameBallot(proposerRoles.get(0), role))
                 .filter(same -> proposers.get(0).equals(proposers.get(1))
                         ? same.restarted()
                         : !same.noted().node().equals(same.first().node()))
@@ -159,7 +162,7 @@ public record ProposalSteps(NodeFacts facts) {
         return steps;
     }
 
-    /** The steps of a node in both quorums: it reported the value, left it out, or accepted it only after its promise. */
+    /** The steps of a node that both accepted the first value and promised the new ballot: it reported the value, omitted it, or broke its promise. */
     private List<Claim> ofPromises(List<Replies.Reply> promises, List<Noted> kept, long ballot) {
         List<Claim> steps = new ArrayList<>();
         for (Replies.Reply reply : promises) {
@@ -187,8 +190,8 @@ public record ProposalSteps(NodeFacts facts) {
     }
 
     private Optional<Claim> forgot(Noted accepted, long untilNanos) {
-        // A restart may report only decisions, so a saved value counts as lost only after a fault
-        // of a disk.
+        // A restarted node may report only its decisions. So a saved value counts as lost only if a
+        // disk failed or the power was cut.
         return facts.upTo(untilNanos)
                 .filter(noted -> noted.atNanos() > accepted.atNanos()
                         && noted.node().equals(accepted.node())
@@ -200,7 +203,7 @@ public record ProposalSteps(NodeFacts facts) {
                 .filter(forgot -> !forgot.saved()
                         || facts.part().timeline().faults().stream()
                                 .anyMatch(fault -> fault.fromNanos() <= untilNanos
-                                        && DISKS.contains(
+                                        && DISK_FAULTS.contains(
                                                 fault.began().description().type())))
                 .map(Claim.class::cast);
     }

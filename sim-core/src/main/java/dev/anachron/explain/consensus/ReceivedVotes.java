@@ -19,12 +19,12 @@ import java.util.TreeSet;
 /** Finds the votes that had reached a leader when it was elected. A vote that was lost or came later elected no one. */
 final class ReceivedVotes {
     private final Noted election;
-    private final List<Noted> given = new ArrayList<>();
-    /** By voter, the type of its first message to the candidate after its vote. A repetition has the same. */
-    private final Map<NodeId, String> types = new TreeMap<>();
+    private final List<Noted> castVotes = new ArrayList<>();
+    /** By voter, the type of its first message to the candidate after its vote. Messages of that type are taken to carry the vote. */
+    private final Map<NodeId, String> voteTypes = new TreeMap<>();
 
-    private final Set<Long> underWay = new TreeSet<>();
-    private final Set<NodeId> heard = new TreeSet<>();
+    private final Set<Long> voteMessageIds = new TreeSet<>();
+    private final Set<NodeId> heardVoters = new TreeSet<>();
 
     ReceivedVotes(Noted election) {
         this.election = election;
@@ -34,7 +34,7 @@ final class ReceivedVotes {
         trace.events().stream()
                 .takeWhile(event -> event.atNanos() <= election.atNanos())
                 .forEach(this::take);
-        return given.stream().filter(vote -> heard.contains(vote.node())).toList();
+        return castVotes.stream().filter(vote -> heardVoters.contains(vote.node())).toList();
     }
 
     private void take(TraceEvent event) {
@@ -43,11 +43,11 @@ final class ReceivedVotes {
             when noted.fact() instanceof Fact.Voted vote
                     && vote.candidate().equals(election.node())
                     && vote.epoch() == NodeFacts.epoch(election)
-                    && !noted.node().equals(election.node()) -> given.add(noted);
-            case Sent sent when carriesVote(sent) -> underWay.add(sent.id());
+                    && !noted.node().equals(election.node()) -> castVotes.add(noted);
+            case Sent sent when carriesVote(sent) -> voteMessageIds.add(sent.id());
             case Delivered got
-            when underWay.contains(got.id()) && got.number() <= election.cause() ->
-                heard.add(got.from());
+            when voteMessageIds.contains(got.id()) && got.number() <= election.cause() ->
+                heardVoters.add(got.from());
             default -> {}
         }
     }
@@ -55,9 +55,9 @@ final class ReceivedVotes {
     private boolean carriesVote(Sent sent) {
         String type = sent.message().type();
         return sent.to().equals(election.node())
-                && given.stream()
+                && castVotes.stream()
                         .anyMatch(vote ->
                                 vote.node().equals(sent.from()) && vote.cause() <= sent.cause())
-                && types.computeIfAbsent(sent.from(), voter -> type).equals(type);
+                && voteTypes.computeIfAbsent(sent.from(), voter -> type).equals(type);
     }
 }

@@ -23,22 +23,26 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that a node had got from other nodes when it decided something, each with the request that it answered. */
+/**
+ * Reads from the trace which replies a node had received when it made a decision, and which request
+ * each one answered. Stories use this to find a reply that the node should not have counted: an old
+ * one, a repeated one, or a refusal.
+ */
 final class Replies {
-    private static final int REMEMBERED = 1000;
+    private static final int REPLIES_KEPT = 1000;
 
     private final Trace trace;
     private final NodeId node;
     private final Deque<Reply> recent = new ArrayDeque<>();
     private final Map<Long, Sent> sends = CausalGraph.recent();
 
-    /** The node's messages, by the inputs with which others handled them. */
+    /** The node's own messages, keyed by the number of the input event with which the receiver handled each. */
     private final Map<Integer, Sent> requests = CausalGraph.recent();
 
     /** By receiver and type, the node's latest message that was no repetition. */
-    private final Map<List<Object>, Sent> latest = new LinkedHashMap<>();
+    private final Map<List<Object>, Sent> latestRequests = new LinkedHashMap<>();
 
-    private @Nullable Reply trigger;
+    private @Nullable Reply decidingReply;
 
     /** A message, and the request that it answered, if any. */
     record Reply(Delivered message, Sent sent, @Nullable Sent request) {
@@ -61,7 +65,7 @@ final class Replies {
             }
             Reply reply = take(event, part.shard().nodes());
             if (event instanceof TraceEvent.Input input && input.number() == decision.cause()) {
-                trigger = reply;
+                decidingReply = reply;
                 break;
             }
         }
@@ -73,7 +77,7 @@ final class Replies {
             when nodes.contains(sent.from()) && nodes.contains(sent.to()) -> {
                 sends.put(sent.id(), sent);
                 if (sent.from().equals(node)) {
-                    latest.merge(
+                    latestRequests.merge(
                             key(sent), sent, (old, next) -> isRepetition(old, next) ? old : next);
                 }
             }
@@ -87,7 +91,7 @@ final class Replies {
             }
             case ProcessChanged change
             when change.node().equals(node) && change.change() == ProcessChanged.Change.CRASHED -> {
-                latest.clear();
+                latestRequests.clear();
                 recent.clear();
             }
             default -> {}
@@ -102,7 +106,7 @@ final class Replies {
                 && !request.message().type().equals(sent.message().type());
         Reply reply = new Reply(message, sent, answers ? request : null);
         recent.add(reply);
-        if (recent.size() > REMEMBERED) {
+        if (recent.size() > REPLIES_KEPT) {
             recent.remove();
         }
         return reply;
@@ -117,12 +121,12 @@ final class Replies {
     }
 
     private long beganNanos(Sent request) {
-        return latest.getOrDefault(key(request), request).atNanos();
+        return latestRequests.getOrDefault(key(request), request).atNanos();
     }
 
-    /** The replies since the node's latest request of the deciding kind; without requests, the like messages that name this epoch. */
+    /** The replies to the node's latest round of requests. If the deciding message was no reply, the messages of one type that name this epoch. */
     List<Reply> round(String era, long epoch) {
-        Sent asked = trigger == null ? null : trigger.request();
+        Sent asked = decidingReply == null ? null : decidingReply.request();
         if (asked != null) {
             String type = asked.message().type();
             return recent.stream()
@@ -169,9 +173,9 @@ final class Replies {
                         && reason.party().equals(node));
     }
 
-    /** The last reply of the deciding type that came after this moment, and answered a request from before it. */
+    /** The last outdated reply: it has the type of the deciding reply, and arrived after {@code sinceNanos} for a request sent before then. */
     Optional<Miscounted> askedBefore(long sinceNanos, Noted decision, Predicate<NodeId> senders) {
-        String type = trigger == null ? "" : trigger.type();
+        String type = decidingReply == null ? "" : decidingReply.type();
         return recent.stream()
                 .filter(reply -> reply.type().equals(type)
                         && reply.message().atNanos() >= sinceNanos

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the votes and replies that made a leader, and the wrong ones among them. */
+/** Finds the story steps of an election: who voted for the leader, and which votes were wrong, such as a second vote in one epoch. */
 public record VoteSteps(NodeFacts facts) {
     private static final Comparator<Version> UP_TO_DATE =
             Comparator.comparingLong(Version::epoch).thenComparingLong(Version::position);
@@ -44,7 +44,7 @@ public record VoteSteps(NodeFacts facts) {
                 lacked);
     }
 
-    /** Why a node led without a majority of all nodes. */
+    /** Why a node led without a majority of all nodes: its list of members was shorter, or it counted a reply that must not count. */
     Optional<? extends Claim> shortfall(Elected elected) {
         if (!elected.byMinority() || !facts.hasNoted(Fact.Voted.class)) {
             return Optional.empty();
@@ -71,13 +71,13 @@ public record VoteSteps(NodeFacts facts) {
         List<Claim> steps = new ArrayList<>();
         Noted last = elections.getLast();
         List<NodeId> rivals = elections.stream().map(Noted::node).toList();
-        Map<NodeId, Noted> firsts = new TreeMap<>();
+        Map<NodeId, Noted> firstVotes = new TreeMap<>();
         for (Noted vote : facts.upTo(last)
                 .filter(noted -> isVote(noted)
                         && NodeFacts.epoch(noted) == NodeFacts.epoch(last)
                         && rivals.contains(NodeFacts.candidate(noted)))
                 .toList()) {
-            Noted first = firsts.putIfAbsent(vote.node(), vote);
+            Noted first = firstVotes.putIfAbsent(vote.node(), vote);
             if (steps.isEmpty()
                     && first != null
                     && !NodeFacts.candidate(first).equals(NodeFacts.candidate(vote))) {
@@ -97,7 +97,7 @@ public record VoteSteps(NodeFacts facts) {
                 || (noted.fact() instanceof Fact.Role role && role.kind() == RoleKind.CANDIDATE);
     }
 
-    /** Both votes, and a change of role between them, at which a node may forget its vote without a crash. */
+    /** The steps of a node that voted twice in one epoch. If it did not crash between the votes, a change of role may explain the forgotten vote. */
     public List<Claim> twice(Noted first, Noted second) {
         boolean restarted = facts.crashedBetween(second.node(), first.atNanos(), second.atNanos());
         List<Claim> steps = new ArrayList<>(List.of(EventClaim.Stated.of(first)));
@@ -113,10 +113,10 @@ public record VoteSteps(NodeFacts facts) {
     }
 
     public Optional<VotedForOlderLog> forOlderLog(Noted vote) {
-        Version own = facts.before(vote, vote.node()).lastEntry();
-        Version theirs = facts.before(vote, NodeFacts.candidate(vote)).lastEntry();
-        return UP_TO_DATE.compare(theirs, own) < 0
-                ? Optional.of(new VotedForOlderLog(vote.atNanos(), vote, own, theirs))
+        Version ownLast = facts.before(vote, vote.node()).lastEntry();
+        Version candidateLast = facts.before(vote, NodeFacts.candidate(vote)).lastEntry();
+        return UP_TO_DATE.compare(candidateLast, ownLast) < 0
+                ? Optional.of(new VotedForOlderLog(vote.atNanos(), vote, ownLast, candidateLast))
                 : Optional.empty();
     }
 
@@ -133,15 +133,15 @@ public record VoteSteps(NodeFacts facts) {
                                 && NodeFacts.candidate(vote).equals(winner))) {
             return Optional.empty();
         }
-        Version own = facts.before(election, election.node()).lastEntry();
+        Version ownLast = facts.before(election, election.node()).lastEntry();
         return Stream.concat(Stream.of(winner), votes.stream().map(Noted::node))
                 .map(voter -> new PassedOver(
                         election.atNanos(),
                         election,
                         voter,
-                        own,
+                        ownLast,
                         facts.before(election, voter).lastEntry()))
-                .filter(over -> UP_TO_DATE.compare(own, over.voters()) < 0)
+                .filter(over -> UP_TO_DATE.compare(ownLast, over.voters()) < 0)
                 .findFirst();
     }
 

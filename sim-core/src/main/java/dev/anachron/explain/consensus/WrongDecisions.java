@@ -34,12 +34,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Adds the decision of a consensus protocol to a story that tells only the damage: a lost write or a wrong answer. */
+/**
+ * Completes a story that so far tells only the damage, such as a lost write, with the wrong
+ * consensus decision behind it. It also says which earlier steps that decision makes redundant
+ * ({@link #covers}).
+ */
 public record WrongDecisions(NodeFacts facts, Claims story) {
     private static final int CHANGES_AT_MOST = 2;
 
     /**
-     * The further steps; empty if no decision stands out.
+     * The steps to add to the story; empty if no wrong decision is found.
      *
      * @param lost whether the story is about a change that is missing at the end of the run
      */
@@ -72,7 +76,7 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                 .toList();
     }
 
-    /** The rule that a node gave for a decision of the story, or else for a change of members before an election. */
+    /** The claim with a node's own explanation of an election or quorum in the story, or else of a change of members before the election. */
     public Optional<Claim> rule() {
         List<Reason> rules = facts.part().trace().reasons().stream()
                 .filter(reason -> reason.kind() == Reason.Kind.ACTS)
@@ -89,16 +93,16 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                 .filter(noted -> noted.fact() instanceof Fact.Append append
                         && append.content() instanceof MemberList)
                 .toList();
-        // Of two leaders, the later one is the intruder; of two values, the earlier one was not
-        // safe.
-        return behind(decisions, rules)
+        // With two leaders, the later election was the wrong one. With two chosen values, the
+        // earlier choice was.
+        return givenFor(decisions, rules)
                 .reduce((earlier, later) -> story.has(Elected.class) ? later : earlier)
-                .or(() -> behind(changes, rules).reduce((_, later) -> later))
+                .or(() -> givenFor(changes, rules).reduce((_, later) -> later))
                 .map(rule -> new ReplicationClaim.Rule(rule.atNanos(), rule));
     }
 
-    /** The rules that the handlers of these facts gave. */
-    private static Stream<Reason> behind(List<Noted> causes, List<Reason> rules) {
+    /** The explanations that nodes gave while they handled the inputs that caused these facts. */
+    private static Stream<Reason> givenFor(List<Noted> causes, List<Reason> rules) {
         return rules.stream()
                 .filter(rule -> causes.stream()
                         .anyMatch(noted ->
@@ -140,11 +144,11 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
 
     /** The first change of the answer's object that its node executed at a second position. */
     private Optional<Noted> firstRepetition(Operation answer) {
-        // The story may tell of a repetition that a later answer showed.
+        // The story may already name an execution after the answer, so search up to that one.
         long untilNanos = story.all(ReplicationClaim.Executed.class)
                 .map(Claim::atNanos)
                 .reduce(answer.returnedNanos(), Math::max);
-        Map<Described, Version> firsts = CausalGraph.recent();
+        Map<Described, Version> firstPositions = CausalGraph.recent();
         for (Noted noted : facts.part().trace().events().noted(Fact.Apply.class)) {
             Fact.Apply apply = (Fact.Apply) noted.fact();
             Command command = apply.command();
@@ -153,7 +157,7 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                     && command != null
                     && !command.readsOnly()
                     && command.key().equals(answer.command().key())) {
-                Version first = firsts.putIfAbsent(apply.content(), apply.entry());
+                Version first = firstPositions.putIfAbsent(apply.content(), apply.entry());
                 if (first != null
                         && first.precedes(apply.entry())
                         && noted.node().equals(answer.servedBy())) {
@@ -172,8 +176,8 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
             case ReplicationClaim.Made _, ReplicationClaim.Holders _ ->
                 story.has(Committed.class) || story.has(Quorum.class);
             case EventClaim.Disturbed late -> {
-                Disturbance how = late.message().disturbance();
-                yield (how == null || how.effect() != Disturbance.Effect.ALTERED)
+                Disturbance disturbance = late.message().disturbance();
+                yield (disturbance == null || disturbance.effect() != Disturbance.Effect.ALTERED)
                         && (story.has(Proposed.class)
                                 || story.all(Miscounted.class)
                                         .anyMatch(miscounted ->

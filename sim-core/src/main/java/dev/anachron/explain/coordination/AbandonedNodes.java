@@ -20,11 +20,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds nodes that stay in the queue for a lock although their owners no longer use them. */
+/** Explains a long wait for a ZooKeeper lock. Each waiting client has a numbered node in a queue; this finds a first node that its owner abandoned. */
 final class AbandonedNodes {
     private AbandonedNodes() {}
 
-    /** The node that was first in the queue during the second half of a client's wait, if it was such a node. */
+    /** The claim about an abandoned node that headed the queue in the second half of a client's wait; empty if there was none. */
     static Optional<Claim> blocking(NodeId client, long fromNanos, long toNanos, Dossier run) {
         if (!Wakings.possible(run)) {
             return Optional.empty();
@@ -46,21 +46,21 @@ final class AbandonedNodes {
     /** The creations of the nodes that were there from one moment to another, in their order. */
     private static List<Noted> queue(String lock, long fromNanos, long toNanos, Trace trace) {
         NavigableMap<Long, Noted> byToken = new TreeMap<>();
-        Set<Long> gone = new TreeSet<>();
+        Set<Long> endedTokens = new TreeSet<>();
         trace.of(Noted.class).takeWhile(noted -> noted.atNanos() <= toNanos).forEach(noted -> {
             if (noted.atNanos() <= fromNanos
                     && noted.fact() instanceof Fact.Apply apply
                     && apply.effective()
-                    && apply.command() instanceof ZnodeRequest asked
-                    && asked.verb() == ZnodeRequest.Verb.CREATE_NUMBERED
-                    && asked.key().startsWith(lock + "/")) {
+                    && apply.command() instanceof ZnodeRequest request
+                    && request.verb() == ZnodeRequest.Verb.CREATE_NUMBERED
+                    && request.key().startsWith(lock + "/")) {
                 byToken.putIfAbsent(apply.entry().position(), noted);
             } else if (noted.fact() instanceof Fact.Lease lease
                     && lease.change() != Fact.Lease.Change.GIVEN) {
-                gone.add(lease.token());
+                endedTokens.add(lease.token());
             }
         });
-        gone.forEach(byToken::remove);
+        endedTokens.forEach(byToken::remove);
         return List.copyOf(byToken.values());
     }
 
@@ -77,11 +77,11 @@ final class AbandonedNodes {
                 .of(Noted.class)
                 .noneMatch(noted -> noted.atNanos() <= untilNanos
                         && noted.fact() instanceof Fact.Apply apply
-                        && apply.command() instanceof ZnodeRequest asked
-                        && asked.session().equals(creation.session())
+                        && apply.command() instanceof ZnodeRequest request
+                        && request.session().equals(creation.session())
                         && head.entry().precedes(apply.entry())
-                        && (asked.verb() == ZnodeRequest.Verb.DELETE
-                                || asked.verb() == ZnodeRequest.Verb.END));
+                        && (request.verb() == ZnodeRequest.Verb.DELETE
+                                || request.verb() == ZnodeRequest.Verb.END));
         return run.history().operations().stream()
                 .filter(operation -> operation.ok()
                         && operation.command().equals(release)
@@ -98,7 +98,7 @@ final class AbandonedNodes {
                 .filter(claim -> stillListed); // only a leader notes that a node is gone
     }
 
-    /** The owner of the first node, if its session ended in the second half of a wait by a timeout that explains half of it. */
+    /** The claim that the first node's owner fell silent: its session timed out in the second half of the wait, and the timeout is at least that long. */
     private static Optional<CoordinationClaim.SilentOwner> timedOut(
             String lock, long middleNanos, long toNanos, Trace trace) {
         Optional<Noted> head =

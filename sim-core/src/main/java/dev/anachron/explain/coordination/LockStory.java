@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The story of a write by a client that had lost its lock. */
+/** Builds the stories about a lock with a lease: a client wrote after losing the lock, two clients held it at once, or a storage refused a late write. */
 public final class LockStory {
     private static final int WRITES_AT_MOST = 2;
 
@@ -39,29 +39,29 @@ public final class LockStory {
     public static List<Claim> of(Operation write, StoryBuilder story) {
         Command.Write command = (Command.Write) write.command();
         Holds holds = new Holds();
-        List<Noted> taken = new ArrayList<>();
-        Noted late = null;
+        List<Noted> storedWrites = new ArrayList<>();
+        Noted lateWrite = null;
         for (Insight event : story.trace().events().insights()) {
-            if (late == null && event instanceof Noted noted) {
+            if (lateWrite == null && event instanceof Noted noted) {
                 holds.take(noted);
                 if (FencedWrites.isTaken(noted)) {
-                    taken.add(noted);
-                    late = FencedWrites.command(noted).equals(command) ? noted : null;
+                    storedWrites.add(noted);
+                    lateWrite = FencedWrites.command(noted).equals(command) ? noted : null;
                 }
             }
         }
         Hold writersHold = holds.of(command);
-        return writersHold == null || late == null
+        return writersHold == null || lateWrite == null
                 ? List.of()
-                : tell(write, writersHold, taken, holds, story);
+                : tell(write, writersHold, storedWrites, holds, story);
     }
 
     private static List<Claim> tell(
-            Operation write, Hold writersHold, List<Noted> taken, Holds holds, StoryBuilder story) {
+            Operation write, Hold writersHold, List<Noted> storedWrites, Holds holds, StoryBuilder story) {
         History history = story.part.history();
-        Noted late = taken.getLast();
-        Noted newer = taken.stream()
-                .filter(noted -> noted.node().equals(late.node())
+        Noted lateWrite = storedWrites.getLast();
+        Noted newer = storedWrites.stream()
+                .filter(noted -> noted.node().equals(lateWrite.node())
                         && FencedWrites.command(noted).token() > writersHold.token())
                 .max(Comparator.comparingLong(
                         noted -> FencedWrites.command(noted).token()))
@@ -78,31 +78,31 @@ public final class LockStory {
         tellEnd(writersHold, story);
         for (Hold hold : next == null ? List.of(writersHold) : List.of(writersHold, next)) {
             story.state(hold.given());
-            since(hold, history)
+            operationsSince(hold, history)
                     .filter(operation -> operation.ok()
                             && operation.isRead()
                             && operation.command().key().equals(write.command().key()))
                     .findFirst()
                     .ifPresent(read -> story.add(EventClaim.Seen.of(read)));
         }
-        tellOtherWrites(write, writersHold, taken, holds, story);
-        tellSending(write, late.node(), ended, story);
-        new NodeRules(story).tellRuleOf(late);
-        story.add(new EventClaim.TakenLate(late.atNanos(), write, late, newer));
-        story.goBackFrom(late);
+        tellOtherWrites(write, writersHold, storedWrites, holds, story);
+        tellSending(write, lateWrite.node(), ended, story);
+        new NodeRules(story).tellRuleOf(lateWrite);
+        story.add(new EventClaim.TakenLate(lateWrite.atNanos(), write, lateWrite, newer));
+        story.goBackFrom(lateWrite);
         if (update != null) {
-            taking(update.lost().equals(write) ? update.by() : update.lost(), story)
+            storingStep(update.lost().equals(write) ? update.by() : update.lost(), story)
                     .ifPresent(story::add);
         }
         long endNanos = story.latestNanos(0);
-        Optional<EventClaim.Taken> second = Stream.ofNullable(next)
-                .flatMap(hold -> since(hold, history)
+        Optional<EventClaim.Taken> successorWrite = Stream.ofNullable(next)
+                .flatMap(hold -> operationsSince(hold, history)
                         .filter(operation -> operation.command() instanceof Command.Write other
                                 && other.token() == hold.token()))
                 .findFirst()
-                .flatMap(operation -> taking(operation, story))
+                .flatMap(operation -> storingStep(operation, story))
                 .filter(step -> step.atNanos() <= endNanos);
-        second.ifPresent(story::add);
+        successorWrite.ifPresent(story::add);
         return story.end(
                 writersHold.given().atNanos(),
                 endNanos,
@@ -110,12 +110,12 @@ public final class LockStory {
                         endNanos,
                         write,
                         next == null ? null : next.client(),
-                        second.isPresent(),
+                        successorWrite.isPresent(),
                         update));
     }
 
     /** The step in which a storage took a write; empty if none did. */
-    private static Optional<EventClaim.Taken> taking(Operation write, StoryBuilder story) {
+    private static Optional<EventClaim.Taken> storingStep(Operation write, StoryBuilder story) {
         return story.trace()
                 .of(Noted.class)
                 .filter(noted -> FencedWrites.isTaken(noted)
@@ -125,16 +125,16 @@ public final class LockStory {
     }
 
     /** The operations of a holder since it was given the lock. */
-    private static Stream<Operation> since(Hold hold, History history) {
+    private static Stream<Operation> operationsSince(Hold hold, History history) {
         return history.operations().stream()
                 .filter(operation -> operation.client().equals(hold.client())
                         && operation.invokedNanos() >= hold.given().atNanos());
     }
 
     private static void tellOtherWrites(
-            Operation write, Hold writersHold, List<Noted> taken, Holds holds, StoryBuilder story) {
+            Operation write, Hold writersHold, List<Noted> storedWrites, Holds holds, StoryBuilder story) {
         List<Claim> others = new ArrayList<>();
-        for (Noted noted : taken) {
+        for (Noted noted : storedWrites) {
             Hold other = holds.of(FencedWrites.command(noted));
             if (other != null
                     && !other.client().equals(writersHold.client())
@@ -160,7 +160,7 @@ public final class LockStory {
                 sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
     }
 
-    /** Tells how a hold ended. A service notes a release as that of the holder, whichever client asked for it. */
+    /** Tells how a hold ended. The service records every release as the holder's, so the request shows whether another token released the lock. */
     private static void tellEnd(Hold hold, StoryBuilder story) {
         Noted ended = hold.ended();
         if (ended == null) {

@@ -18,12 +18,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What happened to the clients of a coordination service: sessions, locks and offices, and the changes of which they were told. */
+/** Turns the trace of a coordination service into story steps: sessions that ended, locks that were taken or lost, and watches that fired. */
 public final class SessionSteps {
     /** The greatest number of steps that a reader still follows. */
     public static final int AT_MOST = 16;
 
-    private static final int IN_AN_OUTAGE = 3;
+    private static final int STEPS_PER_OUTAGE = 3;
 
     private SessionSteps() {}
 
@@ -33,24 +33,24 @@ public final class SessionSteps {
         if (!Wakings.possible(run)) {
             return steps;
         }
-        // First, since clients react in the same instant.
+        // Add the notifications first, since clients react to them in the same instant.
         run.answer(Wakings.OF)
                 .forEach(waking -> steps.add(new EventClaim.Woken(waking.atNanos(), waking)));
         Map<String, NodeId> holders = new TreeMap<>();
-        Set<Long> over = new TreeSet<>();
+        Set<Long> endedTokens = new TreeSet<>();
         run.trace().of(Noted.class).forEach(noted -> {
             switch (noted.fact()) {
                 case Fact.SessionEnds _ -> steps.add(EventClaim.Stated.of(noted));
                 case Fact.Lease lease
                 when lease.change() == Fact.Lease.Change.GIVEN -> {
-                    boolean expired = over.contains(lease.token());
+                    boolean expired = endedTokens.contains(lease.token());
                     NodeId other = expired ? null : holders.put(lease.lock(), lease.client());
                     NodeId rival = lease.client().equals(other) ? null : other;
                     steps.add(new EventClaim.Holder(noted.atNanos(), noted, expired, rival));
                 }
                 case Fact.Lease lease -> {
                     // A server that starts again executes its log again, so a lease may end twice.
-                    if (over.add(lease.token())) {
+                    if (endedTokens.add(lease.token())) {
                         holders.remove(lease.lock(), lease.client());
                         steps.add(EventClaim.Stated.of(noted));
                     }
@@ -70,7 +70,7 @@ public final class SessionSteps {
                         || woken.waking().clients().contains(client))
                 .toList();
         return Stream.concat(
-                        StoryBuilder.last(steps, IN_AN_OUTAGE).stream(),
+                        StoryBuilder.last(steps, STEPS_PER_OUTAGE).stream(),
                         AbandonedNodes.blocking(client, fromNanos, toNanos, run).stream())
                 .toList();
     }

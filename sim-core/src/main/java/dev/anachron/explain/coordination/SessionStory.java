@@ -19,23 +19,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The story of a broken promise of a coordination service. */
+/** Builds the story of a broken promise of a coordination service, such as two holders of one lock or a session that ended too early. */
 public final class SessionStory {
     private static final int STEPS_AT_MOST = 6;
 
     private SessionStory() {}
 
-    /** Tells of the facts of the verdict; the last one broke the promise. */
+    /** Returns the story of the facts that a checker gave as evidence; the last one broke the promise. */
     public static List<Claim> of(List<Noted> facts, StoryBuilder story) {
         Noted last = facts.getLast();
         if (last.fact() instanceof Fact.SessionEnds) {
             return ofEarlyEnd(last, story);
         }
-        List<Claim> all = SessionSteps.of(story.part).stream()
+        List<Claim> allSteps = SessionSteps.of(story.part).stream()
                 .filter(step -> step.atNanos() <= last.atNanos())
                 .toList();
-        List<Claim> recent = StoryBuilder.last(all, STEPS_AT_MOST);
-        for (Claim step : all) {
+        List<Claim> recent = StoryBuilder.last(allSteps, STEPS_AT_MOST);
+        for (Claim step : allSteps) {
             if (step instanceof EventClaim.Holder holder && facts.contains(holder.noted())) {
                 if (holder.noted().equals(last) && followsNews(last, story.trace())) {
                     story.add(new CoordinationClaim.Unlisted(last.atNanos(), last.node()));
@@ -81,13 +81,13 @@ public final class SessionStory {
             Noted informed, NodeId server, long sinceNanos, StoryBuilder story) {
         story.facts
                 .upTo(Delivered.class, informed.atNanos() - 1)
-                .filter(got -> got.atNanos() > sinceNanos
-                        && got.from().equals(informed.node())
-                        && got.to().equals(server))
-                .flatMap(got -> got.message() instanceof SessionMessage.Connect connect
+                .filter(message -> message.atNanos() > sinceNanos
+                        && message.from().equals(informed.node())
+                        && message.to().equals(server))
+                .flatMap(message -> message.message() instanceof SessionMessage.Connect connect
                         ? Stream.of(new CoordinationClaim.Connected(
-                                got.atNanos(),
-                                got.from(),
+                                message.atNanos(),
+                                message.from(),
                                 server,
                                 connect.seen().position()))
                         : Stream.empty())

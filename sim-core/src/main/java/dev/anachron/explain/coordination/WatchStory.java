@@ -20,7 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The stories of watches: a client's copy that stayed old, and a change that woke many clients. */
+/** Builds the two stories about watches: a client used an outdated copy of a watched value, or one change woke many clients at once. */
 public final class WatchStory {
     private static final int STEPS_AT_MOST = 4;
 
@@ -50,7 +50,7 @@ public final class WatchStory {
         return story.end(write.invokedNanos(), read.returnedNanos(), null);
     }
 
-    /** The answers and notifications about the value. A client has one request under way at a time. */
+    /** The answers and notifications about the value that the client got before the read ended. Each answer belongs to the client's last request. */
     private static List<Claim> contacts(Operation read, Trace trace) {
         List<Claim> contacts = new ArrayList<>();
         boolean watch = false;
@@ -95,19 +95,19 @@ public final class WatchStory {
 
     /** Tells of the change that woke most clients. */
     public static List<Claim> ofHerd(StoryBuilder story) {
-        List<Wakings.Waking> all = story.part.answer(Wakings.OF);
-        if (all.isEmpty()) {
+        List<Wakings.Waking> wakings = story.part.answer(Wakings.OF);
+        if (wakings.isEmpty()) {
             return List.of();
         }
-        Wakings.Waking most = Collections.max(
-                all, Comparator.comparingInt(waking -> waking.clients().size()));
+        Wakings.Waking largest = Collections.max(
+                wakings, Comparator.comparingInt(waking -> waking.clients().size()));
         List<Claim> steps = SessionSteps.of(story.part);
-        int woken = steps.indexOf(new EventClaim.Woken(most.atNanos(), most));
-        StoryBuilder.last(steps.subList(0, woken + 1), STEPS_AT_MOST).forEach(story::add);
+        int largestIndex = steps.indexOf(new EventClaim.Woken(largest.atNanos(), largest));
+        StoryBuilder.last(steps.subList(0, largestIndex + 1), STEPS_AT_MOST).forEach(story::add);
         story.add(new CoordinationClaim.Herd(
-                most.atNanos(),
-                all.stream().mapToLong(waking -> waking.clients().size()).sum(),
-                most.clients().size()));
-        return story.end(0, most.atNanos(), null);
+                largest.atNanos(),
+                wakings.stream().mapToLong(waking -> waking.clients().size()).sum(),
+                largest.clients().size()));
+        return story.end(0, largest.atNanos(), null);
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Tells which replies a client counted, if Byzantine nodes gave all of them. */
+/** Explains a wrong answer that a client accepted from Byzantine nodes alone: adds the replies that it counted, and the honest ones that came late. */
 final class BelievedAnswers {
 
     private BelievedAnswers() {}
@@ -29,32 +29,32 @@ final class BelievedAnswers {
             return false;
         }
         List<Delivered> answers = answers(operation, story.trace());
-        List<Delivered> equal = answers.stream()
-                .filter(got -> got.atNanos() <= operation.returnedNanos()
-                        && value(got).equals(operation.value()))
+        List<Delivered> matching = answers.stream()
+                .filter(reply -> reply.atNanos() <= operation.returnedNanos()
+                        && value(reply).equals(operation.value()))
                 .toList();
-        // Later ones of the same instant came after the client had decided.
+        // The client decided on the server's reply, so later replies of that instant did not count.
         List<NodeId> counted = Tally.union(
-                senders(equal.stream().takeWhile(got -> !got.from().equals(server))),
+                senders(matching.stream().takeWhile(reply -> !reply.from().equals(server))),
                 List.of(server));
         List<Delivered> honest = answers.stream()
-                .filter(got -> !liars.contains(got.from()) && !value(got).equals(operation.value()))
+                .filter(reply -> !liars.contains(reply.from()) && !value(reply).equals(operation.value()))
                 .toList();
-        if (equal.isEmpty()
+        if (matching.isEmpty()
                 || !liars.containsAll(counted)
                 || (counted.size() == 1 && honest.isEmpty())) {
             return false;
         }
         story.add(new ReplicationClaim.Believed(operation.returnedNanos(), operation, counted));
         List<Delivered> late = honest.stream()
-                .filter(got -> got.atNanos() >= operation.returnedNanos())
+                .filter(reply -> reply.atNanos() >= operation.returnedNanos())
                 .toList();
         if (!late.isEmpty()) {
             Value truth = value(late.getFirst());
             story.add(new ReplicationClaim.Contradicted(
                     late.getFirst().atNanos(),
                     operation,
-                    senders(late.stream().filter(got -> value(got).equals(truth))),
+                    senders(late.stream().filter(reply -> value(reply).equals(truth))),
                     truth));
         }
         return true;
@@ -70,8 +70,8 @@ final class BelievedAnswers {
                 .findFirst()
                 .orElse(0);
         return trace.of(Delivered.class)
-                .filter(got -> got.to().equals(operation.client())
-                        && got.message() instanceof Response.Done done
+                .filter(reply -> reply.to().equals(operation.client())
+                        && reply.message() instanceof Response.Done done
                         && done.serial() == serial)
                 .toList();
     }

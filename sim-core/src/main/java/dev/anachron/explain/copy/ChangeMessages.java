@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Follows the messages that carried a change.
+ * Explains why a change did not reach some nodes. It finds the messages in the trace that carried
+ * the change, and adds to the story what became of them: lost, late, refused or ignored.
  *
  * @param decided whether the story already says why nodes preferred another version
  * @param ignoredToo whether to tell of messages that arrived and changed nothing
@@ -40,8 +41,8 @@ record ChangeMessages(
     private static final int ENDS_AT_MOST = 2;
 
     /**
-     * Tells where the messages ended that would have brought the change to nodes which lacked it. These are the messages that name its
-     * version, and those of a handler that got the change.
+     * Tells what became of the messages for the {@code lacking} nodes. A message carries the change
+     * if it names its version, or if a node sent it while storing the change.
      */
     void tell(List<NodeId> lacking, long sinceNanos, long neededNanos) {
         MessageEnds carriers = new MessageEnds(story, neededNanos);
@@ -50,9 +51,9 @@ record ChangeMessages(
         Set<NodeId> addressed = new TreeSet<>();
         boolean hasLog = !(copies.presence() instanceof VersionPresence);
         boolean outnumbered = story.steps().has(ReplicationClaim.Outnumbered.class);
-        // Where a sender names an entry again, each later message could have made up for its loss.
-        Set<List<Object>> sendingLog = new LinkedHashSet<>();
-        Set<Integer> gaining = copies.gains.values().stream()
+        // Once a link has carried a log entry, any later message of that type could resend it.
+        Set<List<Object>> logLinks = new LinkedHashSet<>();
+        Set<Integer> storingInputs = copies.gains.values().stream()
                 .filter(gain -> copies.got(gain.node()))
                 .map(Noted::cause)
                 .filter(cause -> cause != TraceEvent.NO_INPUT)
@@ -76,7 +77,7 @@ record ChangeMessages(
                 } else if (!hasLog
                         && ignoredToo
                         && !copies.gains.containsKey(handled.to())
-                        && names(handled)) {
+                        && namesChange(handled)) {
                     carriers.count(handled, Path.End.IGNORED, TraceEvent.NO_FAULT, event.atNanos());
                 }
             } else if (event instanceof Sent sent
@@ -84,18 +85,18 @@ record ChangeMessages(
                     && sent.atNanos() <= neededNanos
                     && story.facts.isNode(sent.from())
                     && story.facts.isNode(sent.to())) {
-                boolean wanted = lacking.contains(sent.to());
+                boolean toLacking = lacking.contains(sent.to());
                 List<Object> link =
                         List.of(sent.from(), sent.to(), sent.message().type());
-                boolean carries = gaining.contains(sent.cause())
-                        || names(sent)
-                        || sendingLog.contains(link)
-                        || (wanted && !outnumbered && namesLater(sent));
-                if (carries && (wanted || (!hasLog && !copies.gains.containsKey(sent.to())))) {
+                boolean carries = storingInputs.contains(sent.cause())
+                        || namesChange(sent)
+                        || logLinks.contains(link)
+                        || (toLacking && !outnumbered && namesLater(sent));
+                if (carries && (toLacking || (!hasLog && !copies.gains.containsKey(sent.to())))) {
                     follow(sent, addressed, carriers);
                 }
-                if (carries && wanted && hasLog && !gaining.contains(sent.cause())) {
-                    sendingLog.add(link);
+                if (carries && toLacking && hasLog && !storingInputs.contains(sent.cause())) {
+                    logLinks.add(link);
                 }
             }
         }
@@ -118,10 +119,10 @@ record ChangeMessages(
     private void follow(Sent sent, Set<NodeId> addressed, MessageEnds carriers) {
         Noted made = copies.presence().made();
         Command command = change.command();
-        boolean brings = (names(sent)
+        boolean brings = (namesChange(sent)
                         && (command == null
                                 || DescriptionSearch.saysKey(sent.message(), command.key())))
-                || (made != null && made.cause() == sent.cause() && !isBesideCarrier(sent));
+                || (made != null && made.cause() == sent.cause() && !hasCarrierInSameStep(sent));
         if (brings && addressed.add(sent.to())) {
             carriers.follow(sent);
         } else {
@@ -130,13 +131,13 @@ record ChangeMessages(
     }
 
     /** Whether the change went to the same node in another message of the same step. */
-    private boolean isBesideCarrier(Sent sent) {
-        return !names(sent)
+    private boolean hasCarrierInSameStep(Sent sent) {
+        return !namesChange(sent)
                 && story.facts
                         .upTo(Sent.class, sent.atNanos())
                         .anyMatch(earlier -> earlier.cause() == sent.cause()
                                 && earlier.to().equals(sent.to())
-                                && names(earlier));
+                                && namesChange(earlier));
     }
 
     /** Tells of the fault that kept the news of a commit from a node which had the entry. */
@@ -148,7 +149,7 @@ record ChangeMessages(
         new MessageEnds(story, neededNanos).tellEndsByFaults(news, 1);
     }
 
-    private boolean names(Sent sent) {
+    private boolean namesChange(Sent sent) {
         return DescriptionSearch.saysVersion(sent.message(), change.version());
     }
 

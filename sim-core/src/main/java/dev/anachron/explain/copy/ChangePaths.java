@@ -33,7 +33,11 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** Follows a change forward: who made it, where its copies ended on their way to other nodes, and how nodes lost it. */
+/**
+ * Adds the life of one change (a write, addition or deletion) to a story: who made it, which nodes
+ * had it, why it did not reach the others, and how nodes lost it. Each {@code tell} method adds one
+ * such part; the stories of lost writes and stale reads choose among them.
+ */
 final class ChangePaths {
     private static final int LOSSES_AT_MOST = 5;
 
@@ -129,22 +133,22 @@ final class ChangePaths {
     List<NodeId> tellHolders(long atNanos) {
         Copies copiesThen = new Copies(
                 change, story.part, Math.min(atNanos, story.trace().events().endNanos()));
-        List<NodeId> with = copiesThen.holders();
+        List<NodeId> holders = copiesThen.holders();
         List<NodeId> lacking = story.part.shard().nodes().stream()
-                .filter(node -> !with.contains(node))
+                .filter(node -> !holders.contains(node))
                 .toList();
         if (copiesThen.presence() instanceof VersionPresence versions) {
             tellVersions(copiesThen, versions, atNanos);
             return lacking;
         }
-        // An empty log is that of a watcher, unless this is the first entry.
+        // A node with an empty log only watches, unless the change is the first entry.
         List<NodeId> without = copiesThen.states.values().stream()
                 .filter(state ->
-                        !with.contains(state.node()) && !state.lastEntry().equals(Version.NONE))
+                        !holders.contains(state.node()) && !state.lastEntry().equals(Version.NONE))
                 .map(ReplicaState::node)
                 .toList();
-        if (!with.isEmpty()) {
-            story.add(new ReplicationClaim.Holders(atNanos, change, with, without));
+        if (!holders.isEmpty()) {
+            story.add(new ReplicationClaim.Holders(atNanos, change, holders, without));
         }
         return without.isEmpty() ? lacking : without;
     }
@@ -175,7 +179,7 @@ final class ChangePaths {
         return found;
     }
 
-    /** Tells how nodes that note no versions lost the change; returns whether it did. Only a change that its own node or the whole store lacks is known to have been dropped. */
+    /** Tells how nodes that record no versions lost the change; returns whether it did. A loss is certain only at the change's server, or for a lost write. */
     private boolean tellUnnoted(Operation operation, Predicate<NodeId> concerned) {
         UnnotedLosses losses = new UnnotedLosses(story);
         NodeId server = operation.servedBy();
@@ -194,15 +198,15 @@ final class ChangePaths {
 
     /** Tells how some nodes lost the change; returns whether any did. */
     boolean tellLosses(Predicate<NodeId> concerned) {
-        Map<List<Object>, ReplicationClaim> together = new LinkedHashMap<>();
+        Map<List<Object>, ReplicationClaim> lossGroups = new LinkedHashMap<>();
         copies.losses.forEach((event, loss) -> {
             if (concerned.test(new NodeId(event.place()))
-                    && (together.size() < LOSSES_AT_MOST || together.containsKey(kind(loss)))) {
-                together.merge(kind(loss), loss, ChangePaths::together);
+                    && (lossGroups.size() < LOSSES_AT_MOST || lossGroups.containsKey(groupKey(loss)))) {
+                lossGroups.merge(groupKey(loss), loss, ChangePaths::mergeLosses);
                 story.goBackFrom(event);
             }
         });
-        Claims losses = new Claims(List.copyOf(together.values()));
+        Claims losses = new Claims(List.copyOf(lossGroups.values()));
         losses.list().forEach(story::add);
         if (copies.presence() instanceof VersionPresence) {
             losses.all(ReplicationClaim.Gone.class).forEach(gone -> {
@@ -216,25 +220,25 @@ final class ChangePaths {
         losses.first(ReplicationClaim.Replaced.class)
                 .ifPresent(new VersionConflicts(story, change)::tellStamps);
         Operation operation = change.operation();
-        boolean any = !together.isEmpty()
+        boolean anyLoss = !lossGroups.isEmpty()
                 || (operation != null
                         && copies.gains.isEmpty()
                         && tellUnnoted(operation, concerned));
-        explained |= any;
-        return any;
+        explained |= anyLoss;
+        return anyLoss;
     }
 
     /** The key by which losses are grouped: losses of one kind within a millisecond are told together. */
-    private static List<Object> kind(ReplicationClaim loss) {
-        Object how = loss instanceof ReplicationClaim.Replaced replaced
+    private static List<Object> groupKey(ReplicationClaim loss) {
+        Object cause = loss instanceof ReplicationClaim.Replaced replaced
                 ? List.of(replaced.held(), replaced.by())
                 : ((ReplicationClaim.Gone) loss).event() instanceof Noted noted
                         ? noted.fact()
                         : ((ReplicationClaim.Gone) loss).down();
-        return List.of(how, (loss.atNanos() + SimTime.MILLI / 2) / SimTime.MILLI);
+        return List.of(cause, (loss.atNanos() + SimTime.MILLI / 2) / SimTime.MILLI);
     }
 
-    private static ReplicationClaim together(ReplicationClaim first, ReplicationClaim other) {
+    private static ReplicationClaim mergeLosses(ReplicationClaim first, ReplicationClaim other) {
         if (first instanceof ReplicationClaim.Gone gone) {
             return new ReplicationClaim.Gone(
                     gone.atNanos(),
@@ -270,7 +274,7 @@ final class ChangePaths {
         }
     }
 
-    /** Tells from where some nodes got an older version after a moment. A node that also got it then is no source. */
+    /** Tells where some nodes got an older version after a moment. A sender that had itself just received that version is not named as the source. */
     void tellOlder(long sinceNanos, BiPredicate<NodeId, Version> concerned) {
         if (!(copies.presence() instanceof VersionPresence versions)
                 || copies.gains.keySet().stream().noneMatch(copies::got)) {
@@ -291,10 +295,10 @@ final class ChangePaths {
             var hints = versions.older.getOrDefault(noted, Collections.emptySortedSet());
             boolean hint = from != null && hints.contains(from);
             var received = facts.stream().filter(fact -> fact.cause() != TraceEvent.NO_INPUT);
-            boolean first = hint || received.noneMatch(receipt -> receipt.node().equals(from));
-            boolean known = from == null ? noted.cause() == TraceEvent.NO_INPUT : first;
+            boolean isOriginal = hint || received.noneMatch(receipt -> receipt.node().equals(from));
+            boolean sourceKnown = from == null ? noted.cause() == TraceEvent.NO_INPUT : isOriginal;
             if (older != null
-                    && known
+                    && sourceKnown
                     && noted.atNanos() <= story.trace().events().endNanos()) {
                 story.add(new ReplicationClaim.Older(
                         noted.atNanos(), noted.node(), older, from, hint));
@@ -317,7 +321,7 @@ final class ChangePaths {
         }
     }
 
-    /** Tells where the messages ended that would have brought the change to nodes which lacked it; with {@code ignoredToo} also those that arrived and changed nothing. */
+    /** Tells what became of the messages with the change for the {@code lacking} nodes; with {@code ignoredToo} also of those that had no effect. */
     void tellMessages(List<NodeId> lacking, long neededNanos, boolean ignoredToo) {
         Operation operation = change.operation();
         // A coordinator without a copy sends it before any replica has it.

@@ -13,18 +13,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out of which changes a node can have heard, from chains of messages alone. */
+/**
+ * Tracks which changes each node can know of, assuming that every message carries all that its
+ * sender knows. It serves stories about stores that record no versions. Each {@code BitSet} holds
+ * ids of operations.
+ */
 final class ChangeSpread {
     private static final BitSet NONE = new BitSet();
 
-    /** A message brought a change to a node which had another one that the sender had not heard of. */
+    /** Two concurrent changes met: a message {@code brought} one to a node that {@code held} another, which the sender did not know. */
     record Meeting(Delivered message, Operation brought, Operation held) {}
 
     private final Dossier part;
     private final BitSet followed = new BitSet();
-    private final Map<NodeId, BitSet> ofClients = new TreeMap<>();
-    private final Map<NodeId, BitSet> ofNodes = new TreeMap<>();
-    private final Map<Long, BitSet> underWay = new TreeMap<>();
+    private final Map<NodeId, BitSet> knownToClients = new TreeMap<>();
+    private final Map<NodeId, BitSet> knownToNodes = new TreeMap<>();
+    private final Map<Long, BitSet> byMessageId = new TreeMap<>();
     private @Nullable Meeting meeting;
 
     /** Reads the trace up to a moment, or to the first meeting. */
@@ -44,7 +48,7 @@ final class ChangeSpread {
     }
 
     boolean reached(NodeId node) {
-        return !ofNodes.getOrDefault(node, NONE).isEmpty();
+        return !knownToNodes.getOrDefault(node, NONE).isEmpty();
     }
 
     private void take(TraceEvent event) {
@@ -52,22 +56,22 @@ final class ChangeSpread {
             case TraceEvent.Invoked invoked -> {
                 BitSet known = new BitSet();
                 known.set(invoked.operation(), followed.get(invoked.operation()));
-                ofClients.put(invoked.client(), known);
+                knownToClients.put(invoked.client(), known);
             }
             case Sent sent ->
-                underWay.put(
+                byMessageId.put(
                         sent.id(),
-                        ofClients.getOrDefault(
-                                sent.from(), ofNodes.getOrDefault(sent.from(), NONE)));
-            case TraceEvent.Dropped dropped -> underWay.remove(dropped.id());
+                        knownToClients.getOrDefault(
+                                sent.from(), knownToNodes.getOrDefault(sent.from(), NONE)));
+            case TraceEvent.Dropped dropped -> byMessageId.remove(dropped.id());
             case Delivered got
-            when underWay.containsKey(got.id()) -> deliver(got, underWay.remove(got.id()));
+            when byMessageId.containsKey(got.id()) -> deliver(got, byMessageId.remove(got.id()));
             default -> {}
         }
     }
 
     private void deliver(Delivered message, BitSet carried) {
-        BitSet known = ofNodes.getOrDefault(message.to(), NONE);
+        BitSet known = knownToNodes.getOrDefault(message.to(), NONE);
         BitSet brought = without(carried, known);
         if (brought.isEmpty()) {
             return;
@@ -78,7 +82,7 @@ final class ChangeSpread {
             meeting = new Meeting(message, first(brought), first(held));
         }
         brought.or(known);
-        ofNodes.put(message.to(), brought);
+        knownToNodes.put(message.to(), brought);
     }
 
     private Operation first(BitSet changes) {

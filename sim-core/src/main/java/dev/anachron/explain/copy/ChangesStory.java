@@ -21,7 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** The story of acknowledged changes whose answers contradict each other, such as two increments that both returned 1. */
+/** Builds the story of acknowledged changes whose answers contradict each other, such as two increments that both returned 1. */
 public final class ChangesStory {
     private ChangesStory() {}
 

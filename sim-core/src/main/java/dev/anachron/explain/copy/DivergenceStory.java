@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The story of replicas that still differ long after the last change: two writes crossed, or one never arrived. */
+/** Builds the story of two reads that differ long after the last change: replicas applied two writes in different orders, or one write never arrived. */
 public final class DivergenceStory {
 
     private DivergenceStory() {}
@@ -55,7 +55,7 @@ public final class DivergenceStory {
                     endNanos,
                     diverged);
         }
-        Operation wrong =
+        Operation staleRead =
                 WrongAnswers.of(firstRead, List.of(firstRead), story.part).missed() != null
                         ? firstRead
                         : secondRead;
@@ -71,12 +71,12 @@ public final class DivergenceStory {
                     .forEach(story::add);
             return story.end(changedNanos, endNanos, diverged);
         }
-        story.add(EventClaim.Seen.of(wrong.equals(firstRead) ? secondRead : firstRead));
+        story.add(EventClaim.Seen.of(staleRead.equals(firstRead) ? secondRead : firstRead));
         return ReadStory.of(
-                WrongAnswers.of(wrong, List.of(wrong), story.part), usual -> diverged, story);
+                WrongAnswers.of(staleRead, List.of(staleRead), story.part), usual -> diverged, story);
     }
 
-    /** How the node of a read took the version that it returned, if it had held the rival one before. */
+    /** The claim that a read's node first held the {@code rival} version and then replaced it with the version that the read returned. */
     private static Optional<ReplicationClaim.KeptLast> keptLast(
             Operation read, Version rival, Trace trace) {
         boolean hadRival = false;

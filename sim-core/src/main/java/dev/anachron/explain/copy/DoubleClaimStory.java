@@ -11,7 +11,7 @@ import java.util.List;
 public final class DoubleClaimStory {
     private DoubleClaimStory() {}
 
-    /** Empty if no client looked first, if a read was stale, or if the client that looked last wrote with a condition. */
+    /** Returns the story; empty if no client read first, if a read was stale, or if the client that read last wrote with a condition. */
     public static List<Claim> of(List<Operation> blamed, StoryBuilder story) {
         List<Operation> looks = blamed.stream().filter(Operation::isRead).toList();
         List<Operation> writes =

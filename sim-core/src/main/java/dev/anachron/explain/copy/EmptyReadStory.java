@@ -16,8 +16,8 @@ public final class EmptyReadStory {
     private EmptyReadStory() {}
 
     /** Tells of the first of these reads. */
-    public static List<Claim> of(List<Operation> empty, StoryBuilder story) {
-        Operation read = empty.getFirst();
+    public static List<Claim> of(List<Operation> emptyReads, StoryBuilder story) {
+        Operation read = emptyReads.getFirst();
         List<Operation> changes = story.acknowledgedChanges(read.command().key())
                 .filter(operation -> operation.invokedNanos() < read.returnedNanos())
                 .sorted(Comparator.comparing(Operation::version))

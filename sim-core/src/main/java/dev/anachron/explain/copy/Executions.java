@@ -24,7 +24,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the requests for one object that got several versions, by the facts of nodes or else by their answers. */
+/**
+ * Finds the requests for one object that took effect more than once, for the story of a retry. A
+ * request did so if it got several versions, according to the nodes' facts or, if nodes record
+ * none, to their answers.
+ */
 final class Executions {
 
     /** A node gave a request a version. */
@@ -45,28 +49,28 @@ final class Executions {
 
     private final String key;
     private final NodeId server;
-    private final boolean byAnswers;
-    private final Map<NodeId, Integer> current = new TreeMap<>();
+    private final boolean onlyAnswers;
+    private final Map<NodeId, Integer> operationByClient = new TreeMap<>();
     private final Map<List<Object>, Attempts> bySerial = CausalGraph.recent();
 
     /** By node, client and command, the request that arrived last. */
-    private final Map<List<Object>, Attempts> arrived = CausalGraph.recent();
+    private final Map<List<Object>, Attempts> lastArrived = CausalGraph.recent();
 
     /** By version, the request that a node answered with it. */
-    private final Map<Version, Attempts> answered = CausalGraph.recent();
+    private final Map<Version, Attempts> byVersion = CausalGraph.recent();
 
-    /** By request, the entries with which the server's log has it. */
-    private final Map<Object, SortedMap<Version, Noted>> applied = CausalGraph.recent();
+    /** By request, the log entries in which the server executed it. */
+    private final Map<Object, SortedMap<Version, Noted>> appliedEntries = CausalGraph.recent();
 
     Executions(String key, NodeId server, long untilNanos, Trace trace) {
         this.key = key;
         this.server = server;
-        this.byAnswers = !trace.events().hasNoted(Fact.Apply.class)
+        this.onlyAnswers = !trace.events().hasNoted(Fact.Apply.class)
                 && !trace.events().hasNoted(Fact.Written.class);
         trace.events().stream()
                 .takeWhile(event -> event.atNanos() <= untilNanos)
                 .forEach(this::take);
-        applied.values().stream().filter(entries -> entries.size() > 1).forEach(this::assign);
+        appliedEntries.values().stream().filter(entries -> entries.size() > 1).forEach(this::assign);
     }
 
     /** The requests with several executions, in the order in which they began. */
@@ -78,7 +82,7 @@ final class Executions {
 
     private void take(TraceEvent event) {
         switch (event) {
-            case Invoked invoked -> current.put(invoked.client(), invoked.operation());
+            case Invoked invoked -> operationByClient.put(invoked.client(), invoked.operation());
             case Sent sent -> takeSent(sent);
             case Delivered got
             when got.message() instanceof Request request -> {
@@ -86,7 +90,7 @@ final class Executions {
                         bySerial.get(List.<Object>of(request.client(), request.serial()));
                 if (attempts != null) {
                     attempts.arrivals.add(got);
-                    arrived.put(List.of(got.to(), request.client(), request.command()), attempts);
+                    lastArrived.put(List.of(got.to(), request.client(), request.command()), attempts);
                 }
             }
             case Noted noted
@@ -94,27 +98,27 @@ final class Executions {
                     && !written.command().conditional() -> {
                 // A conditional command may get a version in each ballot, and still takes effect
                 // only once.
-                add(
-                        arrived.get(List.of(noted.node(), written.client(), written.command())),
+                addExecution(
+                        lastArrived.get(List.of(noted.node(), written.client(), written.command())),
                         new Execution(noted, noted.node(), written.version()));
             }
             case Noted noted
             when noted.fact() instanceof Fact.Apply apply
                     && noted.node().equals(server)
                     && apply.effective()
-                    && changes(apply.command()) ->
-                applied.computeIfAbsent(Contents.request(apply), _ -> new TreeMap<>())
+                    && changesObject(apply.command()) ->
+                appliedEntries.computeIfAbsent(Contents.request(apply), _ -> new TreeMap<>())
                         .putIfAbsent(apply.entry(), noted);
             default -> {}
         }
     }
 
     private void takeSent(Sent sent) {
-        Integer operation = current.get(sent.from());
+        Integer operation = operationByClient.get(sent.from());
         NodeId client = sent.message() instanceof Routed routed ? routed.beyond() : sent.to();
         Message message =
                 sent.message() instanceof Routed routed ? routed.response() : sent.message();
-        if (message instanceof Request request && operation != null && changes(request.command())) {
+        if (message instanceof Request request && operation != null && changesObject(request.command())) {
             bySerial.computeIfAbsent(
                             List.of(request.client(), request.serial()),
                             _ -> new Attempts(operation))
@@ -124,31 +128,31 @@ final class Executions {
             Attempts attempts = bySerial.get(List.<Object>of(client, done.serial()));
             if (attempts != null) {
                 attempts.answers.add(sent);
-                answered.put(done.version(), attempts);
-                add(byAnswers ? attempts : null, new Execution(sent, sent.from(), done.version()));
+                byVersion.put(done.version(), attempts);
+                addExecution(onlyAnswers ? attempts : null, new Execution(sent, sent.from(), done.version()));
             }
         }
     }
 
-    private boolean changes(@Nullable Command command) {
+    private boolean changesObject(@Nullable Command command) {
         return command != null && !command.readsOnly() && command.key().equals(key);
     }
 
-    /** Assigns entries with equal content to their request. They are one request only if no two requests were answered with them. */
+    /** Counts log entries with equal content as executions of one request, unless they were the answers to different requests. */
     private void assign(SortedMap<Version, Noted> entries) {
         List<Attempts> requests = entries.keySet().stream()
-                .flatMap(entry -> Stream.ofNullable(answered.get(entry)))
+                .flatMap(entry -> Stream.ofNullable(byVersion.get(entry)))
                 .distinct()
                 .toList();
         if (requests.size() == 1) {
             long beganNanos = requests.getFirst().requests.getFirst().atNanos();
-            entries.forEach((entry, noted) -> add(
+            entries.forEach((entry, noted) -> addExecution(
                     noted.atNanos() >= beganNanos ? requests.getFirst() : null,
                     new Execution(noted, server, entry)));
         }
     }
 
-    private static void add(@Nullable Attempts request, Execution execution) {
+    private static void addExecution(@Nullable Attempts request, Execution execution) {
         if (request != null
                 && request.executions.stream()
                         .noneMatch(known -> known.version().equals(execution.version()))) {

@@ -13,7 +13,7 @@ import dev.anachron.trace.TraceEvent.Sent;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds reads that demanded a place in the wrong log. */
+/** Finds reads whose client demanded a minimum log position (its marker) that came from another shard, and so means nothing in this shard. */
 public final class ForeignMarkers {
     private ForeignMarkers() {}
 

@@ -50,7 +50,7 @@ final class FormerLeader {
     private static Optional<Delivered> news(
             NodeId node, Noted election, long untilNanos, Trace trace) {
         Fact.Role role = (Fact.Role) election.fact();
-        Set<Long> telling = new TreeSet<>();
+        Set<Long> newsIds = new TreeSet<>();
         for (TraceEvent event : trace.events()) {
             if (event.atNanos() >= untilNanos) {
                 break;
@@ -60,8 +60,8 @@ final class FormerLeader {
                     && (sent.from().equals(election.node())
                             || DescriptionSearch.saysNumber(
                                     sent.message(), role.era(), role.epoch()))) {
-                telling.add(sent.id());
-            } else if (event instanceof Delivered message && telling.contains(message.id())) {
+                newsIds.add(sent.id());
+            } else if (event instanceof Delivered message && newsIds.contains(message.id())) {
                 return Optional.of(message);
             }
         }

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the copy that gave an item back to the node that had removed it. A node ignores most copies that still have the item. */
+/** Explains how a removed item came back into a set: finds the message from another replica that restored it on the node that had removed it. */
 final class ItemReturn {
     private final StoryBuilder story;
     private final Operation removal;
@@ -55,10 +55,10 @@ final class ItemReturn {
         return withValues ? byStoredValues(stores) : byMessages();
     }
 
-    /** The first step after which a value of the node had the item again. */
+    /** Finds the merge from the values that the node stored: the first step after the removal in which it held the item again. */
     private Optional<Merged> byStoredValues(List<Noted> stores) {
         Map<Version, Value> held = new TreeMap<>();
-        boolean had = false;
+        boolean hadItem = false;
         boolean removed = false;
         for (int i = 0; i < stores.size(); i++) {
             Noted noted = stores.get(i);
@@ -68,9 +68,9 @@ final class ItemReturn {
             if (i + 1 < stores.size() && stores.get(i + 1).cause() == noted.cause()) {
                 continue;
             }
-            boolean has = held.values().stream()
+            boolean hasItem = held.values().stream()
                     .anyMatch(value -> Value.items(value).contains(remove.item()));
-            if (has && removed) {
+            if (hasItem && removed) {
                 return fromOtherNodes()
                         .filter(copy -> copy.number() == noted.cause()
                                 && (holdsItem(copy)
@@ -83,8 +83,8 @@ final class ItemReturn {
                                 remove,
                                 stored.holding() == Fact.Stored.Holding.TAKEN));
             }
-            removed |= had && !has && noted.atNanos() >= removal.invokedNanos();
-            had = has;
+            removed |= hadItem && !hasItem && noted.atNanos() >= removal.invokedNanos();
+            hadItem = hasItem;
         }
         return Optional.empty();
     }
@@ -106,12 +106,13 @@ final class ItemReturn {
     }
 
     /**
-     * The merge, found by messages. A node that notes no values shows the item in a later message. Of the copies before that message, only a sole one is
-     * certain, or else the first if the node said that it merged it wrongly.
+     * Finds the merge for a node that records no values. The item is back once the node sends it
+     * again. The cause is the first copy with the item that arrived before then, provided that it
+     * is the only one or that the node reported a wrong merge.
      */
     private Optional<Merged> byMessages() {
         long removedNanos = Exchange.of(removal, story.trace()).answeredNanos();
-        long shownNanos = story.facts
+        long resentNanos = story.facts
                 .upTo(Sent.class, untilNanos)
                 .filter(sent -> sent.atNanos() > removedNanos
                         && sent.from().equals(node)
@@ -119,13 +120,13 @@ final class ItemReturn {
                 .mapToLong(Sent::atNanos)
                 .findFirst()
                 .orElse(removedNanos);
-        List<Delivered> since = copiesWithItem()
-                .takeWhile(copy -> copy.atNanos() <= shownNanos)
+        List<Delivered> candidates = copiesWithItem()
+                .takeWhile(copy -> copy.atNanos() <= resentNanos)
                 .filter(copy -> copy.atNanos() > removedNanos)
                 .toList();
-        return since.stream()
+        return candidates.stream()
                 .findFirst()
-                .filter(first -> since.size() == 1 || wrongMerge(first).isPresent())
+                .filter(first -> candidates.size() == 1 || wrongMerge(first).isPresent())
                 .filter(first -> hadItem(removedNanos))
                 .map(first -> new Merged(first.atNanos(), first, remove, false));
     }
@@ -144,7 +145,7 @@ final class ItemReturn {
                                 && node.equals(operation.servedBy()));
     }
 
-    /** What the node said that its merge of this copy had dropped. */
+    /** The node's own report that merging this copy dropped something; empty if it gave none. */
     Optional<Reason> wrongMerge(Delivered copy) {
         return story.facts
                 .refusals(copy.atNanos(), untilNanos)
@@ -156,16 +157,16 @@ final class ItemReturn {
         return fromOtherNodes().filter(this::holdsItem);
     }
 
-    private boolean holdsItem(Delivered got) {
-        return DescriptionSearch.holdsItem(got.message(), remove.item());
+    private boolean holdsItem(Delivered message) {
+        return DescriptionSearch.holdsItem(message.message(), remove.item());
     }
 
     private Stream<Delivered> fromOtherNodes() {
 
         return story.facts
                 .upTo(Delivered.class, untilNanos)
-                .filter(got -> got.to().equals(node)
-                        && !got.from().equals(node)
-                        && story.facts.isNode(got.from()));
+                .filter(message -> message.to().equals(node)
+                        && !message.from().equals(node)
+                        && story.facts.isNode(message.from()));
     }
 }

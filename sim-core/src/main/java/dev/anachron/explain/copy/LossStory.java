@@ -18,7 +18,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 
-/** The story of a change that was acknowledged or committed, and then lost. */
+/** Builds the story of an acknowledged or committed change that was lost: who made it, which nodes had it, and how they lost it. */
 public final class LossStory {
     private LossStory() {}
 
@@ -41,16 +41,16 @@ public final class LossStory {
                 : state.values(write.command().key()).getFirst();
         long lastStepNanos = story.latestNanos(write == null ? 0 : write.returnedNanos());
         // If no event shows the loss, the story goes on to the next fault.
-        boolean shown = merged || paths.isExplained() || paths.copies.election != null;
+        boolean lossShown = merged || paths.isExplained() || paths.copies.election != null;
         long atNanos = story.timeline().faults().stream()
                 .mapToLong(Span::fromNanos)
-                .filter(nanos -> !shown && nanos > lastStepNanos)
+                .filter(nanos -> !lossShown && nanos > lastStepNanos)
                 .findFirst()
                 .orElse(lastStepNanos);
-        List<NodeId> left = remaining == null ? paths.copies.keepers() : List.of();
+        List<NodeId> keepers = remaining == null ? paths.copies.keepers() : List.of();
 
         return story.end(
-                paths.madeNanos(0), atNanos, new Conclusion.Lost(atNanos, change, left, remaining));
+                paths.madeNanos(0), atNanos, new Conclusion.Lost(atNanos, change, keepers, remaining));
     }
 
     private static void follow(Change change, ChangePaths paths, StoryBuilder story) {
@@ -59,7 +59,7 @@ public final class LossStory {
         Noted made = copies.presence().made();
         Noted election = copies.election;
         paths.tellMade();
-        boolean lost = paths.tellLosses(node -> true);
+        boolean lossTold = paths.tellLosses(node -> true);
         paths.tellUsurper();
         if (write != null) {
             List<NodeId> lacking = paths.tellHolders(write.returnedNanos());
@@ -80,7 +80,7 @@ public final class LossStory {
             }
             paths.tellRuleOfWriter();
         }
-        if (!lost && copies.presence() instanceof EntryPresence entry && entry.inPlace != null) {
+        if (!lossTold && copies.presence() instanceof EntryPresence entry && entry.inPlace != null) {
             story.add(new ReplicationClaim.InPlace(entry.inPlace.atNanos(), change, entry.inPlace));
         }
         if (made != null && election != null && election.atNanos() <= made.atNanos()) {

@@ -21,11 +21,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tells by which rules and clocks nodes acted. */
+/** Adds to a story the explanations that nodes recorded for their own actions (<i>rules</i>, such as why they served a read), and their clock errors. */
 public record NodeRules(StoryBuilder story) {
     /** The rule by which the node of an operation served it. */
     Optional<Reason> servingRule(Operation operation) {
-        return last(
+        return lastRule(
                 operation.returnedNanos(),
                 rule -> rule.atNanos() >= operation.invokedNanos()
                         && rule.node().equals(operation.servedBy())
@@ -38,12 +38,12 @@ public record NodeRules(StoryBuilder story) {
 
     /** Tells the rule of the handler that noted a fact. */
     public void tellRuleOf(Noted noted) {
-        last(noted.atNanos(), rule -> rule.cause() == noted.cause()).ifPresent(this::tell);
+        lastRule(noted.atNanos(), rule -> rule.cause() == noted.cause()).ifPresent(this::tell);
     }
 
     /** Tells the rule of the handler that noted a fact, if the rule concerns this party. */
     void tellRuleOf(Noted noted, NodeId party) {
-        last(
+        lastRule(
                         noted.atNanos(),
                         rule -> rule.cause() == noted.cause() && rule.party().equals(party))
                 .ifPresent(this::tell);
@@ -56,20 +56,20 @@ public record NodeRules(StoryBuilder story) {
                 .filter(nanos -> nanos < election.atNanos())
                 .max()
                 .orElse(0);
-        last(
+        lastRule(
                         election.atNanos(),
                         rule -> rule.atNanos() > sinceNanos && rule.party().equals(election.node()))
                 .ifPresent(this::tell);
     }
 
-    private Optional<Reason> last(long untilNanos, Predicate<Reason> wanted) {
+    private Optional<Reason> lastRule(long untilNanos, Predicate<Reason> wanted) {
         return story.trace().reasons().stream()
                 .takeWhile(reason -> reason.atNanos() <= untilNanos)
                 .filter(reason -> reason.kind() == Reason.Kind.ACTS && wanted.test(reason))
                 .reduce((_, later) -> later);
     }
 
-    /** Tells if the node of an operation stopped waiting for other nodes. The node says so, in one of the steps that led to its answer. */
+    /** Adds a step if the operation's node reported that it gave up waiting for other nodes before it answered. */
     void tellLoweredGuarantee(Operation operation) {
         List<Integer> causes = Stream.ofNullable(
                         Exchange.of(operation, story.trace()).completed())
@@ -94,13 +94,13 @@ public record NodeRules(StoryBuilder story) {
         Fact.Served served = read.account();
         boolean leased = served != null && served.how() instanceof Fact.Served.UnderLease;
         long atNanos = read.answeredNanos();
-        if (bounded || (leased && lostTime(node, atNanos))) {
+        if (bounded || (leased && ranBehind(node, atNanos))) {
             tellClock(node, atNanos);
         }
     }
 
     /** Whether a node's clock ran slow or was set back. Only that makes a lease last too long. */
-    private boolean lostTime(NodeId node, long untilNanos) {
+    private boolean ranBehind(NodeId node, long untilNanos) {
         long lastNanos = errorNanos(node, untilNanos);
         return story.trace()
                 .of(ClockChanged.class)

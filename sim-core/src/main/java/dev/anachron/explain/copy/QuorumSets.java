@@ -31,13 +31,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which replicas counted for a write and for a read, and what each had. */
+/** Reconstructs the quorums of a leaderless store from the trace: the replicas that confirmed a write, those that answered a read, and their versions. */
 public record QuorumSets(StoryBuilder story, Change change) {
 
     /** The versions of more nodes would not fit into a picture. */
     private static final int NODES_AT_MOST = 9;
 
-    /** Why a read was fresh: who had confirmed its write, and who answered. Of the reads since the last fault began, the first is told. */
+    /** The steps that show why a read was fresh: its quorum overlapped that of the write. Prefers the first read since the last fault began. */
     public static List<Claim> overlap(Dossier run) {
         long faultNanos = run.timeline().faults().stream()
                 .mapToLong(Span::fromNanos)
@@ -106,27 +106,27 @@ public record QuorumSets(StoryBuilder story, Change change) {
                         state.keepsHint(write.version()) && !holders.contains(state.node()))
                 .map(ReplicaState::node)
                 .toList();
-        List<NodeId> having = Tally.union(holders, hinted);
+        List<NodeId> withChange = Tally.union(holders, hinted);
         Set<NodeId> replicas = acknowledged.cause() == made.cause()
                 ? new TreeSet<>()
                 : replied(made, acknowledged);
-        boolean traced = acknowledged.cause() == made.cause()
+        boolean repliesKnown = acknowledged.cause() == made.cause()
                 || !replicas.isEmpty()
                 || hinted.contains(made.node());
-        if (having.contains(made.node())) {
+        if (withChange.contains(made.node())) {
             replicas.add(made.node());
         }
         // A coordinator with a rival version may have counted itself, so the quorum is not known.
-        ReplicaState own = copies.states.get(made.node());
-        boolean unsure = !having.contains(made.node())
-                && own != null
-                && own.versions(write.command().key()).stream()
+        ReplicaState coordinatorState = copies.states.get(made.node());
+        boolean unsure = !withChange.contains(made.node())
+                && coordinatorState != null
+                && coordinatorState.versions(write.command().key()).stream()
                         .anyMatch(held -> held.position() >= write.version().position());
         if (unsure
-                || (copies.gains.containsKey(made.node()) && !having.contains(made.node()))
-                || !traced
+                || (copies.gains.containsKey(made.node()) && !withChange.contains(made.node()))
+                || !repliesKnown
                 || replicas.isEmpty()
-                || !having.containsAll(replicas)) {
+                || !withChange.containsAll(replicas)) {
             return false;
         }
         story.add(new ReplicationClaim.Confirmed(
@@ -135,7 +135,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
                 made.node(),
                 List.copyOf(replicas),
                 hinted.stream().filter(replicas::contains).toList(),
-                others(copies, acknowledged.atNanos(), replicas)));
+                otherVersions(copies, acknowledged.atNanos(), replicas)));
         return true;
     }
 
@@ -150,12 +150,12 @@ public record QuorumSets(StoryBuilder story, Change change) {
         return null;
     }
 
-    /** The nodes whose reply to the coordinator's copy it had handled. Copies in replies to other readers do not count. */
+    /** The replicas whose confirmation the coordinator had handled. It follows the write's messages, their retries on timers, and the replies. */
     private Set<NodeId> replied(Noted made, Noted acknowledged) {
         NodeId coordinator = made.node();
         Set<Integer> timers = new TreeSet<>();
         Set<Integer> receipts = new TreeSet<>();
-        Set<Long> followed = new TreeSet<>();
+        Set<Long> messageIds = new TreeSet<>();
         Set<NodeId> replied = new TreeSet<>();
         story.trace().events().stream()
                 .dropWhile(event -> event.atNanos() < made.atNanos())
@@ -171,9 +171,9 @@ public record QuorumSets(StoryBuilder story, Change change) {
                                                 sent.message(), change.version()))
                                 || (receipts.contains(sent.cause())
                                         && sent.to().equals(coordinator))) ->
-                            followed.add(sent.id());
+                            messageIds.add(sent.id());
                         case Delivered got
-                        when followed.contains(got.id()) -> {
+                        when messageIds.contains(got.id()) -> {
                             if (got.to().equals(coordinator)) {
                                 replied.add(got.from());
                             } else {
@@ -188,13 +188,13 @@ public record QuorumSets(StoryBuilder story, Change change) {
 
     /** Tells of the hints that were discarded, for a change that no replica ever stored. */
     void tellDiscardedHints(Noted made, long untilNanos) {
-        Set<NodeId> told = new TreeSet<>();
+        Set<NodeId> discarders = new TreeSet<>();
         for (Noted noted : story.trace().events().noted(Fact.Stored.class)) {
             Fact.Stored stored = (Fact.Stored) noted.fact();
             if (noted.atNanos() <= untilNanos
                     && stored.holding() == Fact.Stored.Holding.DISCARDED
                     && stored.version().equals(change.version())
-                    && told.add(noted.node())) {
+                    && discarders.add(noted.node())) {
                 story.add(new ReplicationClaim.HintDiscarded(
                         noted.atNanos(), (Fact.Written) made.fact(), noted.node()));
             }
@@ -211,7 +211,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
         if (copies.presence() instanceof VersionPresence versions
                 && versions.key().equals(read.command().key())) {
             List<HeldVersion> replicas = exchange.heard().stream()
-                    .map(heard -> held(heard.replica(), heard.version(), versions))
+                    .map(heard -> heldVersion(heard.replica(), heard.version(), versions))
                     .toList();
             if ((mayBeOnlyAccepted() && HeldVersion.currentNodes(replicas).isEmpty())
                     || replicas.stream().anyMatch(held -> hasAsSibling(held, copies, versions))) {
@@ -223,7 +223,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
                     change,
                     served.node(),
                     replicas,
-                    others(copies, served.atNanos(), HeldVersion.nodes(replicas)));
+                    otherVersions(copies, served.atNanos(), HeldVersion.nodes(replicas)));
             story.add(heard);
             story.steps()
                     .all(ReplicationClaim.Confirmed.class)
@@ -245,14 +245,14 @@ public record QuorumSets(StoryBuilder story, Change change) {
 
     /** Whether replicas may hold the change as an accepted proposal, which their versions do not show. */
     boolean mayBeOnlyAccepted() {
-        Operation asked = change.operation();
-        return (asked == null || !asked.ok())
+        Operation operation = change.operation();
+        return (operation == null || !operation.ok())
                 && (change.command() instanceof Command.PutIfAbsent
                         || change.command() instanceof Command.CompareAndSet);
     }
 
     /** The versions of the nodes that did not count for a quorum. A node that has crashed is left out, since it notes nothing if its disk is empty. */
-    private List<HeldVersion> others(Copies copies, long atNanos, Collection<NodeId> counted) {
+    private List<HeldVersion> otherVersions(Copies copies, long atNanos, Collection<NodeId> counted) {
         VersionPresence versions = (VersionPresence) copies.presence();
         List<NodeId> nodes = story.part.shard().nodes();
         List<HeldVersion> others = new ArrayList<>();
@@ -261,20 +261,20 @@ public record QuorumSets(StoryBuilder story, Change change) {
         }
         for (NodeId node : nodes) {
             ReplicaState state = copies.states.get(node);
-            List<Version> own =
+            List<Version> ofNode =
                     state == null ? List.of() : List.copyOf(state.versions(versions.key()));
             if (!counted.contains(node)
                     && story.timeline()
                             .crashes(node, 0)
                             .noneMatch(crash -> crash.fromNanos() <= atNanos)
                     && (state == null || !state.keepsHint(change.version()))) {
-                others.add(held(node, own.isEmpty() ? Version.NONE : own.getLast(), versions));
+                others.add(heldVersion(node, ofNode.isEmpty() ? Version.NONE : ofNode.getLast(), versions));
             }
         }
         return List.copyOf(others);
     }
 
-    private static HeldVersion held(NodeId node, Version version, VersionPresence versions) {
+    private static HeldVersion heldVersion(NodeId node, Version version, VersionPresence versions) {
         Fact.Written write = versions.write(version);
         return new HeldVersion(
                 node, version, write == null ? Value.NIL : write.value(), versions.covers(version));

@@ -33,7 +33,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The story of a wrong answer: which change it missed, and why its node did not have that change. */
+/**
+ * Builds the story of a wrong answer, usually a stale read. It first tries special causes: an
+ * altered message, lying nodes, or a request that ran twice. Otherwise it follows the change that
+ * the answer missed, and tells why the answering node did not have it.
+ */
 public final class ReadStory {
     private static final int OTHER_READS_AT_MOST = 2;
 
@@ -82,17 +86,17 @@ public final class ReadStory {
                 .filter(operation -> !operation.isRead()
                         && operation.command().key().equals(answer.command().key()))
                 .toList();
-        long least = changes.stream()
+        long minimumSum = changes.stream()
                 .filter(operation -> operation.ok() && operation.precedes(answer))
                 .mapToLong(Operations::delta)
                 .sum();
         if (answer.isRead()
                 && answer.value() instanceof Value.Int sum
-                && sum.number() < least
+                && sum.number() < minimumSum
                 && changes.stream()
                         .allMatch(operation -> operation.command() instanceof Command.Add add
                                 && add.delta() > 0)) {
-            return new Conclusion.ShortSum(atNanos, answer, least);
+            return new Conclusion.ShortSum(atNanos, answer, minimumSum);
         }
         return WrongAnswers.isUnwritten(answer, story.part.history())
                 ? new Conclusion.Unwritten(atNanos, answer)
@@ -139,10 +143,10 @@ public final class ReadStory {
                         && operation.id() != answer.id()
                         && operation.invokedNanos() < answeredNanos)
                 .toList();
-        StoryBuilder.last(reads, OTHER_READS_AT_MOST).forEach(read -> tellOther(read, wrong));
+        StoryBuilder.last(reads, OTHER_READS_AT_MOST).forEach(read -> tellOtherRead(read, wrong));
         tellExchange(wrong.item());
-        if (conclusion instanceof Conclusion.Unexplained odd) {
-            conclusion = new Conclusion.Unexplained(story.latestNanos(odd.atNanos()), answer);
+        if (conclusion instanceof Conclusion.Unexplained unexplained) {
+            conclusion = new Conclusion.Unexplained(story.latestNanos(unexplained.atNanos()), answer);
         }
         return story.end(sinceNanos, answeredNanos, ending.apply(conclusion));
     }
@@ -177,7 +181,7 @@ public final class ReadStory {
     }
 
     /** Tells of another read of the verdict, and from which replicas it had its answer. */
-    private void tellOther(Operation read, WrongAnswer wrong) {
+    private void tellOtherRead(Operation read, WrongAnswer wrong) {
         Exchange readExchange = Exchange.of(read, story.trace());
         List<NodeId> sources = readExchange.heard().stream()
                 .filter(heard -> heard.version().equals(read.version()))
@@ -196,14 +200,14 @@ public final class ReadStory {
         ChangePaths paths = new ChangePaths(
                 story,
                 change,
-                ownVersion().map(own -> own.atNanos() - 1).orElse(answeredNanos),
+                ownChange().map(made -> made.atNanos() - 1).orElse(answeredNanos),
                 write -> write.version().equals(answer.version()));
         Copies copies = paths.copies;
         paths.tellMade();
         List<NodeId> lacking = copies.presence() instanceof VersionPresence versions
                 ? tellWhyReplicasLacked(change, paths, versions)
                 : tellWhyLogLacked(change, paths);
-        // A node that had it and lost it could have got it back from the others.
+        // If the lacking nodes all had the change once, any node could have sent it back.
         List<NodeId> concerned = lacking.stream().allMatch(copies::got) && !copies.losses.isEmpty()
                 ? story.part.shard().nodes()
                 : lacking;
@@ -211,8 +215,7 @@ public final class ReadStory {
                 .filter(node -> !copies.gains.containsKey(node))
                 .toList();
         boolean unrepaired = before != null && tellUnrepaired(before, change, copies, unreached);
-        // A hint promises nothing about the order of reads, unless it counted for the write's
-        // quorum.
+        // After a missing read repair, hints matter only if one counted for the write's quorum.
         if (!unrepaired
                 || story.steps()
                         .all(ReplicationClaim.Confirmed.class)
@@ -262,13 +265,13 @@ public final class ReadStory {
                         && DescriptionSearch.saysVersion(sent.message(), versions::covers));
     }
 
-    /** The version that the answered change made, which hides what its node had before. */
-    private Optional<Noted> ownVersion() {
+    /** If the answered operation is itself a change, the fact with which its node made it. The story must look at the node just before that. */
+    private Optional<Noted> ownChange() {
         return answer.isRead() || !answer.command().answers()
                 ? Optional.empty()
                 : Optional.ofNullable(new VersionPresence(Change.of(answer), story.part).made())
-                        .filter(own ->
-                                own.node().equals(server) && own.atNanos() > answer.invokedNanos());
+                        .filter(made ->
+                                made.node().equals(server) && made.atNanos() > answer.invokedNanos());
     }
 
     /** Tells why a node with a log answered without an entry; returns that node. */
@@ -338,12 +341,12 @@ public final class ReadStory {
         if (!new QuorumSets(story, change).mayBeOnlyAccepted()) {
             paths.tellHolders(knownNanos);
         }
-        boolean hadIt = asked.isEmpty()
+        boolean hadChange = asked.isEmpty()
                 ? paths.copies.holders().contains(server)
                 : exchange.heard().stream().anyMatch(heard -> versions.covers(heard.version()));
         if (Survivors.tell(change, answer, story)) {
-            hadIt = true;
-        } else if (hadIt || (write != null && Losses.writes(story.part).contains(write))) {
+            hadChange = true;
+        } else if (hadChange || (write != null && Losses.writes(story.part).contains(write))) {
             paths.tellEarlierWinner();
         }
         paths.tellOlder(
@@ -351,21 +354,21 @@ public final class ReadStory {
                 (node, version) -> version.equals(answer.version())
                         && (lacking.contains(node) || !paths.copies.losses.isEmpty()));
         rules.tellLoweredGuarantee(answer);
-        if (!hadIt && !paths.isExplained()) {
+        if (!hadChange && !paths.isExplained()) {
             rules.servingRule(answer).ifPresentOrElse(rules::tell, paths::tellRuleOfWriter);
         }
         if (asked.isEmpty()
                 && !paths.copies.holders().contains(server)
                 && story.facts.isNode(server)) {
             story.add(new ReplicationClaim.Lacked(
-                    ownVersion().map(Noted::atNanos).orElse(answeredNanos), change, server));
+                    ownChange().map(Noted::atNanos).orElse(answeredNanos), change, server));
         }
         new QuorumSets(story, change).tellHeard(answer, exchange);
         Noted made = versions.made();
-        Noted writing = made == null ? null : ringStep(made.node(), made.atNanos());
-        Noted reading = ringStep(server, answeredNanos);
-        if (writing == null || reading == null || !writing.fact().equals(reading.fact())) {
-            Stream.of(writing, reading).filter(Objects::nonNull).forEach(step -> {
+        Noted writerRing = made == null ? null : ringStep(made.node(), made.atNanos());
+        Noted readerRing = ringStep(server, answeredNanos);
+        if (writerRing == null || readerRing == null || !writerRing.fact().equals(readerRing.fact())) {
+            Stream.of(writerRing, readerRing).filter(Objects::nonNull).forEach(step -> {
                 story.state(step);
                 rules.tellClock(step.node(), step.atNanos());
             });

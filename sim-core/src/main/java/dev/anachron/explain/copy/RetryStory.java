@@ -22,19 +22,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The steps by which one request took effect twice: the answer that did not arrive, and the retry or the network's copy. */
+/** Adds to a story how one request took effect twice: its answer did not arrive and the client retried, or the network duplicated the request. */
 final class RetryStory {
 
     private RetryStory() {}
 
-    /** Tells the steps if they explain a wrong answer, and then returns the conclusion. */
+    /** Adds the steps and returns the conclusion if a repetition explains the wrong answer. {@code unexplained} means that no missed change does. */
     static Optional<Conclusion> tell(
             Operation answer,
             List<Operation> blamed,
             @Nullable Change change,
-            boolean surplus,
+            boolean unexplained,
             StoryBuilder story) {
-        if (!surplus && (change == null || answer.version().compareTo(change.version()) <= 0)) {
+        if (!unexplained && (change == null || answer.version().compareTo(change.version()) <= 0)) {
             return Optional.empty();
         }
         History history = story.part.history();
@@ -49,8 +49,8 @@ final class RetryStory {
         return executions.repeated().stream()
                 .filter(attempts -> history.find(attempts.operation)
                         .filter(request -> VersionConflicts.overwrites(request.command())
-                                ? isShownAgain(attempts, answer, blamed, surplus)
-                                : surplus)
+                                ? isRepetitionRead(attempts, answer, blamed, unexplained)
+                                : unexplained)
                         .isPresent())
                 .min(Comparator.comparing(attempts ->
                         blamed.stream().noneMatch(other -> other.id() == attempts.operation)))
@@ -58,7 +58,7 @@ final class RetryStory {
     }
 
     /** Whether a read returned the version of a repetition. Only then does a second write of the same value matter. */
-    private static boolean isShownAgain(
+    private static boolean isRepetitionRead(
             Attempts request, Operation answer, List<Operation> blamed, boolean anyRead) {
         return (anyRead ? blamed.stream() : Stream.of(answer))
                 .anyMatch(read -> read.isRead()
@@ -105,7 +105,7 @@ final class RetryStory {
     private static void tellRepetition(
             Attempts attempts, Operation operation, long againNanos, StoryBuilder story) {
         List<Delivered> arrivals = attempts.arrivals.stream()
-                .filter(got -> got.atNanos() <= againNanos)
+                .filter(arrival -> arrival.atNanos() <= againNanos)
                 .toList();
         Delivered last = arrivals.isEmpty() ? null : arrivals.getLast();
         if (last != null
@@ -119,7 +119,7 @@ final class RetryStory {
         }
         attempts.requests.stream()
                 .filter(sent -> sent.atNanos() > attempts.requests.getFirst().atNanos()
-                        && arrivals.stream().anyMatch(got -> got.id() == sent.id()))
+                        && arrivals.stream().anyMatch(arrival -> arrival.id() == sent.id()))
                 .reduce((_, later) -> later)
                 .ifPresent(retry -> {
                     tellMissingAnswer(attempts, retry.atNanos(), story);

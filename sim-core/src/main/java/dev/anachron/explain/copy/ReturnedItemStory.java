@@ -12,18 +12,18 @@ import dev.anachron.history.Operation;
 
 import java.util.List;
 
-/** The story of a removed item that came back: which copy still had it, and when that met the copy without it. */
+/** Builds the story of a removed item that a later read found again, and names the merge that brought it back. */
 public final class ReturnedItemStory {
     private ReturnedItemStory() {}
 
     public static List<Claim> of(Operation removal, Operation read, StoryBuilder story) {
         Value item = ((Command.Remove) removal.command()).item();
         story.add(EventClaim.Acknowledged.of(removal));
-        ItemReturn back = new ItemReturn(removal, read.returnedNanos(), story);
-        back.find().ifPresent(merge -> {
+        ItemReturn itemReturn = new ItemReturn(removal, read.returnedNanos(), story);
+        itemReturn.find().ifPresent(merge -> {
             story.add(merge);
             // A node that took the copy whole refused only other parts of the message.
-            back.wrongMerge(merge.message())
+            itemReturn.wrongMerge(merge.message())
                     .filter(reason -> !merge.replaced())
                     .ifPresent(reason ->
                             story.add(new ReplicationClaim.Decided(reason.atNanos(), reason)));

@@ -22,9 +22,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Tells why a read returned a value or an item although its nodes had the change that deleted or removed it. */
+/**
+ * Explains why a read still returned a deleted value or removed item, although its replicas had the
+ * removal: a concurrent change survived it. For example, one node removes an item while another
+ * adds it again.
+ */
 final class Survivors {
-    /** Each candidate takes passes through the trace. */
+    /** Limits the search, since each candidate costs several passes through the trace. */
     private static final int CANDIDATES_AT_MOST = 8;
 
     private final StoryBuilder story;
@@ -32,16 +36,16 @@ final class Survivors {
     private final Exchange exchange;
     private final Copies copies;
     private final VersionPresence removal;
-    private final Noted made;
+    private final Noted removalFact;
 
     private Survivors(
-            StoryBuilder story, Operation read, Exchange exchange, Copies copies, Noted made) {
+            StoryBuilder story, Operation read, Exchange exchange, Copies copies, Noted removalFact) {
         this.story = story;
         this.read = read;
         this.exchange = exchange;
         this.copies = copies;
         this.removal = (VersionPresence) copies.presence();
-        this.made = made;
+        this.removalFact = removalFact;
     }
 
     /** Tells of a change that survived a deletion or removal, and that a read returned; returns whether there is one. */
@@ -54,29 +58,29 @@ final class Survivors {
         }
         Exchange exchange = Exchange.of(read, story.trace());
         Copies copies = new Copies(change, story.part, exchange.answeredNanos());
-        Noted made = copies.presence().made();
-        if (made == null
+        Noted removalFact = copies.presence().made();
+        if (removalFact == null
                 || !(copies.presence() instanceof VersionPresence versions)
                 || !versions.key().equals(read.command().key())) {
             return false;
         }
-        Survivors search = new Survivors(story, read, exchange, copies, made);
+        Survivors search = new Survivors(story, read, exchange, copies, removalFact);
         Optional<Noted> survivor = search.find(change);
         survivor.ifPresent(noted -> story.add(new ReplicationClaim.Survived(
-                Math.max(made.atNanos(), noted.atNanos()), read, made, noted)));
+                Math.max(removalFact.atNanos(), noted.atNanos()), read, removalFact, noted)));
         return survivor.isPresent();
     }
 
     private Optional<Noted> find(Change change) {
-        if (asked().noneMatch(copies.holders()::contains)) {
+        if (askedNodes().noneMatch(copies.holders()::contains)) {
             return Optional.empty();
         } else if (removal.merges()) {
-            return latest().filter(noted -> written(made).command() instanceof Command.Remove remove
+            return latestChanges().filter(noted -> written(removalFact).command() instanceof Command.Remove remove
                             && written(noted).command() instanceof Command.Insert insert
                             && insert.item().equals(remove.item())
                             && Value.items(read.value()).contains(remove.item())
-                            && noted.atNanos() <= made.atNanos()
-                            && !noted.node().equals(made.node()))
+                            && noted.atNanos() <= removalFact.atNanos()
+                            && !noted.node().equals(removalFact.node()))
                     .limit(CANDIDATES_AT_MOST)
                     .filter(this::isUnseenInsertion)
                     .findFirst();
@@ -84,10 +88,10 @@ final class Survivors {
         // Only a store with siblings sends a vector, which names all versions behind the answer.
         VersionVector context = exchange.context(story.trace());
         Operation operation = change.operation();
-        long doneNanos = operation == null ? made.atNanos() : operation.returnedNanos();
+        long doneNanos = operation == null ? removalFact.atNanos() : operation.returnedNanos();
         return !context.covers(change.version())
                 ? Optional.empty()
-                : latest().filter(noted -> shows(noted) && isHeld(written(noted).version()))
+                : latestChanges().filter(noted -> isInAnswer(noted) && isHeld(written(noted).version()))
                         .limit(CANDIDATES_AT_MOST)
                         .map(this::beforeMerge)
                         .filter(noted ->
@@ -98,7 +102,7 @@ final class Survivors {
     /** A later change of a set merges the siblings into one version, so this goes back to the sibling. */
     private Noted beforeMerge(Noted held) {
         Noted sibling = held;
-        for (Noted earlier : latest().toList()) {
+        for (Noted earlier : latestChanges().toList()) {
             Fact.Written merged = written(sibling);
             List<Version> sources = merged.madeOf();
             if (earlier.atNanos() < sibling.atNanos()
@@ -106,7 +110,7 @@ final class Survivors {
                     && !VersionConflicts.overwrites(merged.command())
                     && sources != null
                     && sources.contains(written(earlier).version())
-                    && shows(earlier)) {
+                    && isInAnswer(earlier)) {
                 sibling = earlier;
             }
         }
@@ -116,26 +120,26 @@ final class Survivors {
     /** Whether a change cannot have built on the removal. A write that follows its acknowledgement needs no explanation. */
     private boolean isConcurrent(Noted change, long doneNanos) {
         Fact.Written other = written(change);
-        if (change.atNanos() <= made.atNanos()) {
+        if (change.atNanos() <= removalFact.atNanos()) {
             return true;
-        } else if (written(made).command() instanceof Command.Remove
+        } else if (written(removalFact).command() instanceof Command.Remove
                 && !VersionConflicts.overwrites(other.command())) {
             return !removal.covers(other.version());
         }
         // A change that had seen the removal would have replaced it.
-        return isHeld(written(made).version())
+        return isHeld(written(removalFact).version())
                 && (change.atNanos() <= doneNanos || !VersionConflicts.overwrites(other.command()));
     }
 
     /** The nodes from which the read had its answer. */
-    private Stream<NodeId> asked() {
+    private Stream<NodeId> askedNodes() {
         return exchange.heard().isEmpty()
                 ? Stream.ofNullable(read.servedBy())
                 : exchange.heard().stream().map(Fact.Served.Heard::replica);
     }
 
     /** The changes of the object before the answer, the latest first. */
-    private Stream<Noted> latest() {
+    private Stream<Noted> latestChanges() {
         return story
                 .facts
                 .upTo(exchange.answeredNanos())
@@ -146,49 +150,49 @@ final class Survivors {
                 .stream();
     }
 
-    /** Whether the answer has what this change left and the removal was to take away. */
-    private boolean shows(Noted change) {
-        Value left = written(change).value();
+    /** Whether the read returned a value or item that this change wrote and that the removal should have taken away. */
+    private boolean isInAnswer(Noted change) {
+        Value value = written(change).value();
         List<Value> items = Value.items(read.value());
-        if (written(made).command() instanceof Command.Remove remove) {
-            return items.contains(remove.item()) && Value.items(left).contains(remove.item());
+        if (written(removalFact).command() instanceof Command.Remove remove) {
+            return items.contains(remove.item()) && Value.items(value).contains(remove.item());
         }
-        return !Value.isEmpty(left)
-                && (left instanceof Value.Items set
+        return !Value.isEmpty(value)
+                && (value instanceof Value.Items set
                         ? Value.Items.of(read.value()).union(set).equals(read.value())
-                        : Value.siblings(read.value()).contains(left));
+                        : Value.siblings(read.value()).contains(value));
     }
 
     private boolean isHeld(Version version) {
-        return asked().map(node -> copies.states.get(node))
+        return askedNodes().map(node -> copies.states.get(node))
                 .filter(Objects::nonNull)
                 .anyMatch(state -> state.versions(removal.key()).contains(version));
     }
 
     /** Whether the removal was made from the version of a change. A replica that lags may still hold the set from which the item was removed. */
     private boolean isSourceOfRemoval(Noted change) {
-        return !VersionConflicts.overwrites(written(made).command())
-                && ((VersionPresence) copies(change, made.atNanos()).presence())
-                        .covers(written(made).version());
+        return !VersionConflicts.overwrites(written(removalFact).command())
+                && ((VersionPresence) copies(change, removalFact.atNanos()).presence())
+                        .covers(written(removalFact).version());
     }
 
     /** Whether the removal missed an insertion that the read saw. In a set that merges, a removal takes away only the insertions that its node has. */
     private boolean isUnseenInsertion(Noted insertion) {
-        return !has(made.node(), insertion, made.atNanos())
-                && asked().anyMatch(node -> has(node, insertion, exchange.answeredNanos()));
+        return !has(removalFact.node(), insertion, removalFact.atNanos())
+                && askedNodes().anyMatch(node -> has(node, insertion, exchange.answeredNanos()));
     }
 
     /** Whether a node had a change. A node that merges whole states notes only the newest version, so its messages count, too. */
     private boolean has(NodeId node, Noted change, long untilNanos) {
-        Version own = written(change).version();
+        Version version = written(change).version();
         return copies(change, untilNanos).holders().contains(node)
                 || story.facts
                         .upTo(Delivered.class, untilNanos)
                         .anyMatch(got -> got.to().equals(node)
                                 && DescriptionSearch.saysVersion(
                                         got.message(),
-                                        said -> said.epoch() == own.epoch()
-                                                && said.position() >= own.position()));
+                                        said -> said.epoch() == version.epoch()
+                                                && said.position() >= version.position()));
     }
 
     private Copies copies(Noted change, long untilNanos) {

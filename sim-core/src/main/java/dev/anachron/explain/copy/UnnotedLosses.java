@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tells how a store lost a change although its nodes note no versions: from their disks, messages and reasons. */
+/** Explains a lost change in a store whose nodes record neither versions nor a log. It infers the loss from their saves, messages and refusals. */
 record UnnotedLosses(StoryBuilder story) {
 
     /** Whether the nodes note neither versions nor a log. */
@@ -69,7 +69,7 @@ record UnnotedLosses(StoryBuilder story) {
         return earlier.isPresent() && tellUnsaved(earlier.get(), change.invokedNanos());
     }
 
-    /** Tells the first objection of a node to another one's message, and the changes of an object that met there. */
+    /** Tells of the first merge in which a node refused another node's data, and of the last changes before it; returns whether there was one. */
     boolean tellMerge(String key, long sinceNanos, long untilNanos, Predicate<Reason> concerned) {
         if (changes(key, untilNanos).anyMatch(change -> change.command() instanceof Command.Add)) {
             return tellMergedAdditions(key, untilNanos);
@@ -89,7 +89,7 @@ record UnnotedLosses(StoryBuilder story) {
         return first.isPresent();
     }
 
-    /** Tells of the first merge of two counts of which each had an addition that the other lacked; returns whether there was one. No other merge loses anything. */
+    /** Tells of the first merge of two counters that each had an addition which the other lacked; returns whether there was one. */
     boolean tellMergedAdditions(String key, long untilNanos) {
         ChangeSpread.Meeting meeting = new ChangeSpread(
                         changes(key, untilNanos).toList(), untilNanos, story.part)

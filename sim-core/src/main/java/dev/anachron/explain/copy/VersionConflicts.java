@@ -21,20 +21,20 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tells which write won against a change, and how both got their numbers. */
+/** Adds to a story which write won against a change because of its greater version number, and how both writes got their numbers. */
 public record VersionConflicts(StoryBuilder story, Change change) {
 
     /** Tells the numbers of a version and of the one that replaced it. */
     void tellStamps(ReplicationClaim.Replaced replaced) {
-        Optional<Stamp> held =
+        Optional<Stamp> loser =
                 Stamps.of(replaced.held().version(), replaced.atNanos(), story.trace());
-        Optional<Stamp> by = Stamps.of(replaced.by().version(), replaced.atNanos(), story.trace());
-        if (held.isPresent()
-                && by.isPresent()
-                && (by.get().isTime()
-                        || by.get().version().compareTo(held.get().version()) > 0
-                        || !by.get().node().equals(held.get().node()))) {
-            tell(held.get(), by.get(), story);
+        Optional<Stamp> winner = Stamps.of(replaced.by().version(), replaced.atNanos(), story.trace());
+        if (loser.isPresent()
+                && winner.isPresent()
+                && (winner.get().isTime()
+                        || winner.get().version().compareTo(loser.get().version()) > 0
+                        || !winner.get().node().equals(loser.get().node()))) {
+            tell(loser.get(), winner.get(), story);
         }
     }
 
@@ -44,12 +44,12 @@ public record VersionConflicts(StoryBuilder story, Change change) {
     }
 
     /** If no node has taken the change, tells the version that they kept instead; returns whether it did. */
-    boolean tellKept(Copies then, VersionPresence versions, long atNanos) {
+    boolean tellKept(Copies copiesThen, VersionPresence versions, long atNanos) {
         Noted made = versions.made();
-        if (made == null || made.atNanos() > atNanos || !then.gains.isEmpty()) {
+        if (made == null || made.atNanos() > atNanos || !copiesThen.gains.isEmpty()) {
             return false;
         }
-        Optional<Stamp> winner = then.states.values().stream()
+        Optional<Stamp> winner = copiesThen.states.values().stream()
                 .flatMap(state -> state.versions(versions.key()).stream())
                 .filter(version -> version.position() >= change.version().position())
                 .max(Comparator.naturalOrder())
@@ -58,7 +58,7 @@ public record VersionConflicts(StoryBuilder story, Change change) {
                 atNanos,
                 Stamps.of(made, story.trace()),
                 won,
-                then.states.values().stream()
+                copiesThen.states.values().stream()
                         .filter(state -> state.versions(versions.key()).contains(won.version()))
                         .map(ReplicaState::node)
                         .filter(reached(made, atNanos)::contains)

@@ -28,8 +28,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The story of a broken promise of a workload, or of transactions whose nodes note no steps. The story needs no facts: it tells the operations of the verdict, and what became of the
- * messages that the first one led to.
+ * Builds a story from operations and messages alone, for a workload's promise or for transactions
+ * without a journal. It tells the operations that the checker blamed, and what became of the
+ * messages that the first one caused.
  */
 public final class WorkloadStory {
     private static final int PATHS_AT_MOST = 3;
@@ -90,32 +91,32 @@ public final class WorkloadStory {
 
     /** Follows the messages that the first request led to, and those that carried its item to the last node. */
     private static void followMessages(Operation first, Operation last, StoryBuilder story) {
-        MessageEnds ofRequest = new MessageEnds(story, last.returnedNanos());
+        MessageEnds messageEnds = new MessageEnds(story, last.returnedNanos());
         Value item = Operations.addedItem(first.command());
-        BitSet consequences = new BitSet();
+        BitSet causedInputs = new BitSet();
         long sinceNanos = first.equals(last) ? 0 : first.invokedNanos();
         for (TraceEvent event : story.trace().events()) {
 
-            boolean follows = ofRequest.take(event) != null;
-            if (event instanceof Delivered delivered && follows) {
-                consequences.set(delivered.number());
+            boolean isFollowed = messageEnds.take(event) != null;
+            if (event instanceof Delivered delivered && isFollowed) {
+                causedInputs.set(delivered.number());
             } else if (event instanceof Sent sent
                     && sent.atNanos() >= sinceNanos
                     && sent.atNanos() <= last.returnedNanos()) {
-                boolean asks = sent.message() instanceof Request request
+                boolean isRequest = sent.message() instanceof Request request
                         && sent.from().equals(first.client())
                         && request.command().equals(first.command())
                         && sent.atNanos() == first.invokedNanos();
-                if (asks
-                        || (sent.cause() >= 0 && consequences.get(sent.cause()))
+                if (isRequest
+                        || (sent.cause() >= 0 && causedInputs.get(sent.cause()))
                         || (item != null
                                 && sent.to().equals(last.servedBy())
                                 && DescriptionSearch.holdsItem(sent.message(), item))) {
-                    ofRequest.follow(sent);
+                    messageEnds.follow(sent);
                 }
             }
         }
-        ofRequest.ends().stream()
+        messageEnds.ends().stream()
                 .filter(Path.Messages::byFault)
                 .limit(PATHS_AT_MOST)
                 .forEach(story::add);

@@ -14,12 +14,12 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The entries and commands inside a message, a saved record or an entry of any protocol. */
+/** Extracts the log entries, commands and client from a message or saved record of any protocol, by visiting the object's description of itself. */
 public final class Contents extends SimpleDescriptionVisitor {
-    /** Each part with the version before it. */
+    /** Each nested value, paired with the version that the description named just before it, or with {@code Version.NONE}. */
     private final List<Fact.Append> parts = new ArrayList<>();
 
-    private Version version = Version.NONE;
+    private Version pendingVersion = Version.NONE;
     private @Nullable NodeId client;
     private long serial;
 
@@ -72,7 +72,7 @@ public final class Contents extends SimpleDescriptionVisitor {
         return Optional.ofNullable(client);
     }
 
-    /** What all entries of one request have in common. A transaction of Zab also names its own position. */
+    /** A key that is equal for all entries of one request: its client and serial, if named. The content alone may differ, as in Zab. */
     public static Object request(Fact.Apply apply) {
         Contents contents = new Contents(apply.content());
         return contents.client == null
@@ -82,8 +82,8 @@ public final class Contents extends SimpleDescriptionVisitor {
 
     @Override
     public Description value(Described part) {
-        parts.add(new Fact.Append(version, part));
-        version = Version.NONE;
+        parts.add(new Fact.Append(pendingVersion, part));
+        pendingVersion = Version.NONE;
         if (!(part instanceof Command)) {
             part.describe(this);
         }
@@ -92,7 +92,7 @@ public final class Contents extends SimpleDescriptionVisitor {
 
     @Override
     public Description value(Version next) {
-        version = next;
+        pendingVersion = next;
         return this;
     }
 

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one change through the {@link ClusterTimeline}: which nodes got it, and how each of them lost it. */
+/** Replays the {@link ClusterTimeline} to find which nodes got one change, and how each of them lost it. Stories read the results from the fields. */
 public final class Copies implements ClusterTimeline.Observer {
     private final Change change;
     private final Presence presence;
@@ -30,7 +30,7 @@ public final class Copies implements ClusterTimeline.Observer {
     private final SortedSet<NodeId> holders = new TreeSet<>();
     private final Set<NodeId> everKeepers = new TreeSet<>();
 
-    /** The looks at the disks of nodes that are down at the end of the run. */
+    /** The final inspections of the disks of nodes that are still down at the end of the run. */
     private final List<Insight> onDisks;
 
     /** The nodes that are reading their disks, and whether they had the change before. */
@@ -53,7 +53,7 @@ public final class Copies implements ClusterTimeline.Observer {
     /** The nodes' states at the last moment. */
     public final SortedMap<NodeId, ReplicaState> states;
 
-    /** Whether a node has a change. That depends on whether the store has a log or versions. */
+    /** Decides whether a node has the change. Stores with a log and stores with versions each have an implementation. */
     public interface Presence {
         /** Sees a fact, before {@link #has} is asked about its node. */
         void take(Noted noted, ReplicaState state, boolean had);

@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A node has an entry if its log has it, or if its state has executed it, also through a snapshot. */
+/** Decides whether a node has a given log entry: the entry is in the node's log, or the node has executed it or installed a snapshot with it. */
 public final class EntryPresence implements Copies.Presence {
     private final Change change;
     private final Version entry;
 
-    /** The entry's content, which tells it from another entry that got its number after a disk had lost it; null if no node noted it. */
+    /** The entry's content; null if unknown. It tells the entry from a later one that reuses its index and epoch after a loss on a disk. */
     private final @Nullable Described content;
 
     private final Set<NodeId> executed = new TreeSet<>();
@@ -38,20 +38,20 @@ public final class EntryPresence implements Copies.Presence {
         this.change = change;
         this.entry = change.version();
         Operation operation = change.operation();
-        List<Noted> before = trace.of(Noted.class)
+        List<Noted> earlierFacts = trace.of(Noted.class)
                 .takeWhile(
                         noted -> operation == null || noted.atNanos() <= operation.returnedNanos())
                 .filter(noted -> content(noted.fact()) != null)
                 .toList();
-        // An execution names its command, but a copy in another log may have been altered on its
-        // way.
-        List<Noted> executions = before.stream()
+        // Prefer executions: they name their command, while a stored copy may have been altered on
+        // its way.
+        List<Noted> executions = earlierFacts.stream()
                 .filter(noted -> noted.fact() instanceof Fact.Apply)
                 .toList();
-        List<Noted> sure = operation == null || executions.isEmpty() ? before : executions;
-        this.content = sure.isEmpty()
+        List<Noted> reliable = operation == null || executions.isEmpty() ? earlierFacts : executions;
+        this.content = reliable.isEmpty()
                 ? null
-                : content((operation == null ? sure.getFirst() : sure.getLast()).fact());
+                : content((operation == null ? reliable.getFirst() : reliable.getLast()).fact());
     }
 
     /** Follows an entry whose content is known. */
@@ -73,7 +73,7 @@ public final class EntryPresence implements Copies.Presence {
     }
 
     private boolean isEntry(Version version, Described other) {
-        // An entry without an epoch was accepted in some ballot.
+        // Epoch 0 means that the ballot is unknown, so only position and content are compared.
         return (version.equals(entry)
                         || (entry.epoch() == 0
                                 && content != null

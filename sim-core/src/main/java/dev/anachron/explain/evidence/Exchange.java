@@ -20,10 +20,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an operation that succeeded went to its node and back.
+ * The trace events of one successful operation: the request, the node's answer, and its arrival.
+ * Stories look them up with {@link #of}.
  *
  * @param asked the client's last message to that node before the answer
- * @param served the node's own account of a read
+ * @param served the fact in which the node recorded how it served a read
  * @param completed the event with which the client had its answer
  */
 public record Exchange(

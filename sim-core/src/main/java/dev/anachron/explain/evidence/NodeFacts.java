@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 /** Looks up what the nodes of a run, or of one shard, had noted, sent, received and refused by some moment. */
 public record NodeFacts(Dossier part) {
+    /** The number of nodes in this shard. */
     public int nodes() {
         return part.shard().nodes().size();
     }
@@ -72,7 +73,7 @@ public record NodeFacts(Dossier part) {
         return log;
     }
 
-    /** The message of a node that was being handled when a fact was noted. */
+    /** The message that a node was handling when it noted a fact; empty unless that message came from a node of this shard. */
     public Optional<Delivered> trigger(Noted noted) {
         return upTo(Delivered.class, noted.atNanos())
                 .filter(message -> message.number() == noted.cause())
@@ -96,7 +97,7 @@ public record NodeFacts(Dossier part) {
                 .anyMatch(crash -> crash.fromNanos() < untilNanos);
     }
 
-    /** The members by the log of a deciding node; empty if no entry in it sets them. */
+    /** The members of the cluster according to the deciding node's log; empty if no entry names them. */
     public Optional<Members> members(Noted decision) {
         LogState log = before(decision, decision.node());
         for (long index = log.lastIndex(); index > 0; index--) {

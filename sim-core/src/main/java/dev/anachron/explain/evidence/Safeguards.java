@@ -11,18 +11,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The refusals and waits by which nodes kept a promise. */
+/** Finds the refusal or wait by which nodes kept a promise, so that a story can say why this run held while another one broke. */
 public final class Safeguards {
     private Safeguards() {}
 
-    /** The first reason that no node gives in another run, if its node handled the same input at the same moment there. */
+    /** The first refusal or wait of {@code run} that never occurs in {@code other}; empty unless both runs handled that input at the same moment. */
     public static Optional<Path> firstDifference(Trace run, Trace other) {
-        Set<String> theirs = other.reasons().stream()
+        Set<String> otherReasons = other.reasons().stream()
                 .map(Reason::why)
                 .collect(Collectors.toCollection(TreeSet::new));
         return run.reasons().stream()
                 .filter(reason ->
-                        reason.kind() != Reason.Kind.ACTS && !theirs.contains(reason.why()))
+                        reason.kind() != Reason.Kind.ACTS && !otherReasons.contains(reason.why()))
                 .findFirst()
                 .flatMap(reason -> input(reason, run)
                         .filter(handled -> input(reason, other)

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** In a store without a leader, a node has a change if one of its versions includes it or overwrote it. */
+/** Decides whether a node of a leaderless store has a given change: one of the node's versions includes the change or overwrote it. */
 public final class VersionPresence implements Copies.Presence {
     private final Change change;
     private final WriteOrder order;
@@ -40,9 +40,9 @@ public final class VersionPresence implements Copies.Presence {
     private final Map<NodeId, NavigableSet<Version>> merged = new TreeMap<>();
 
     /** By node, the latest version with which it had the change. */
-    private final Map<NodeId, Version> held = new TreeMap<>();
+    private final Map<NodeId, Version> lastHeld = new TreeMap<>();
 
-    /** Facts with which nodes took an older version of the object after the change was made, and who kept a hint of it. */
+    /** The facts in which a node stored an older version after the change was made, each with the nodes that kept a hint of that version. */
     public final Map<Noted, Set<NodeId>> older = new LinkedHashMap<>();
 
     private final Map<NodeId, ReplicaState> states = new TreeMap<>();
@@ -71,10 +71,10 @@ public final class VersionPresence implements Copies.Presence {
         return made != null
                 && made.fact() instanceof Fact.Written written
                 && written.madeOf() == null
-                && !replaces(written);
+                && !replacesValue(written);
     }
 
-    private static boolean replaces(Fact.Written written) {
+    private static boolean replacesValue(Fact.Written written) {
         Command command = written.command();
         return command instanceof Command.Write
                 || command instanceof Command.Delete
@@ -111,12 +111,12 @@ public final class VersionPresence implements Copies.Presence {
                                 .collect(Collectors.toCollection(TreeSet::new)));
             }
             if (including.contains(version)) {
-                held.put(noted.node(), version);
+                lastHeld.put(noted.node(), version);
             }
         }
     }
 
-    private void take(Fact.Written written, boolean itself) {
+    private void take(Fact.Written written, boolean isTheChange) {
         Version version = written.version();
         List<Version> madeOf = written.madeOf();
         writes.put(version, written);
@@ -125,10 +125,10 @@ public final class VersionPresence implements Copies.Presence {
         boolean overwrites = madeOf != null && madeOf.stream().anyMatch(overwriting::contains);
         including.remove(version);
         overwriting.remove(version);
-        if (itself) {
+        if (isTheChange) {
             including.add(version);
-        } else if (madeOf == null || replaces(written)) {
-            if (order.precedes(change.version(), version) && (!merges() || replaces(written))) {
+        } else if (madeOf == null || replacesValue(written)) {
+            if (order.precedes(change.version(), version) && (!merges() || replacesValue(written))) {
                 overwriting.add(version);
             }
         } else if (includes) {
@@ -164,15 +164,15 @@ public final class VersionPresence implements Copies.Presence {
 
     @Override
     public ReplicationClaim loss(Change lost, Noted noted) {
-        Fact.Written before = writes.get(held.getOrDefault(noted.node(), change.version()));
-        Fact.Written by = noted.fact() instanceof Fact.Stored stored
+        Fact.Written before = writes.get(lastHeld.getOrDefault(noted.node(), change.version()));
+        Fact.Written replacement = noted.fact() instanceof Fact.Stored stored
                         && stored.holding() == Fact.Stored.Holding.TAKEN
                 ? writes.get(stored.version())
                 : null;
-        return before == null || by == null
+        return before == null || replacement == null
                 ? Copies.Presence.super.loss(lost, noted)
                 : new ReplicationClaim.Replaced(
-                        noted.atNanos(), lost, List.of(noted.node()), before, by);
+                        noted.atNanos(), lost, List.of(noted.node()), before, replacement);
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The story of repeated elections: the input on which a leader stepped down, and why its rival had not heard it. */
+/** Builds the story of repeated elections. For the first changes of leader, it tells why the leader stepped down and why its rival had not heard it. */
 public record ElectionStory(StoryBuilder story, Interval time) {
     private static final int CHANGES_AT_MOST = 2;
 
@@ -34,7 +34,7 @@ public record ElectionStory(StoryBuilder story, Interval time) {
         List<Stretch> changes = new ArrayList<>();
         story.state(leaders.getFirst().began());
         for (int i = 1; i < leaders.size() && i <= CHANGES_AT_MOST; i++) {
-            Stretch change = change(leaders.get(i - 1), leaders.get(i));
+            Stretch change = explainChange(leaders.get(i - 1), leaders.get(i));
             change.claims().forEach(story::add);
             story.state(leaders.get(i).began());
             if (!change.claims().isEmpty()) {
@@ -58,13 +58,13 @@ public record ElectionStory(StoryBuilder story, Interval time) {
         return story.timeline()
                 .leaderships(led.fromNanos() + 1)
                 .limit(1)
-                .flatMap(next -> change(led, next).claims().stream())
+                .flatMap(next -> explainChange(led, next).claims().stream())
                 .filter(claim ->
                         claim instanceof OutageClaim.Unheard silence && silence.delay() != null);
     }
 
     /** Why one leader gave way to the next. */
-    private Stretch change(RoleSpan led, RoleSpan next) {
+    private Stretch explainChange(RoleSpan led, RoleSpan next) {
         List<Claim> claims = new ArrayList<>();
         NodeId rival = next.node();
         if (led.ended() instanceof Noted end && end.atNanos() <= next.fromNanos()) {
@@ -91,11 +91,11 @@ public record ElectionStory(StoryBuilder story, Interval time) {
             }
         }
         // The node that misses the leader first need not be the one that takes over.
-        bid(rival, led, next)
+        candidacyTimer(rival, led, next)
                 .or(() -> story.nodes().stream()
-                        .flatMap(node -> bid(node, led, next).stream())
+                        .flatMap(node -> candidacyTimer(node, led, next).stream())
                         .min(Comparator.comparingLong(TimerFired::atNanos)))
-                .ifPresent(bid -> claims.addAll(unheard(bid, led)));
+                .ifPresent(timer -> claims.addAll(unheard(timer, led)));
         long beganNanos = claims.stream()
                 .mapToLong(claim -> claim.atNanos()
                         - (claim instanceof OutageClaim.Unheard silence ? silence.nanos() : 0))
@@ -104,21 +104,21 @@ public record ElectionStory(StoryBuilder story, Interval time) {
         return new Stretch(new Interval(beganNanos, next.fromNanos()), claims);
     }
 
-    /** The timer with which a rival's last series of candidacies began. */
-    private Optional<TimerFired> bid(NodeId rival, RoleSpan led, RoleSpan next) {
-        long untilNanos = led.ended() instanceof Noted
-                ? Math.min(led.toNanos(), next.fromNanos())
+    /** The timer that made a rival begin its last unbroken series of candidacies against this leader. */
+    private Optional<TimerFired> candidacyTimer(NodeId rival, RoleSpan leader, RoleSpan next) {
+        long untilNanos = leader.ended() instanceof Noted
+                ? Math.min(leader.toNanos(), next.fromNanos())
                 : next.fromNanos();
         RoleSpan first = null;
-        boolean stood = false;
+        boolean wasStanding = false;
         for (RoleSpan role : story.timeline().roles()) {
             if (role.node().equals(rival)
-                    && !rival.equals(led.node())
-                    && role.fromNanos() > led.fromNanos()
+                    && !rival.equals(leader.node())
+                    && role.fromNanos() > leader.fromNanos()
                     && role.fromNanos() <= untilNanos) {
                 boolean stands = role.role().stands() || role.leads();
-                first = stands && !stood ? role : first;
-                stood = stands;
+                first = stands && !wasStanding ? role : first;
+                wasStanding = stands;
             }
         }
         return Optional.ofNullable(first)

@@ -29,21 +29,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what nodes said that they waited for, and calls the roll of the messages that they sent for it. */
+/**
+ * Explains a part of an outage by what nodes recorded that they were waiting for. For each of the
+ * longest waits it builds a {@link RollCall}: the peers that the node asked, and what became of
+ * each request.
+ */
 record NodeWaits(StoryBuilder story) {
     private static final int WAITS_AT_MOST = 3;
 
     /** A wait lasts until its node gives the party another reason, changes its role, or stops. */
     private record Wait(Reason reason, Interval time) {}
 
-    /** The longest waits in a stretch, each for something else, among those that began since a moment. */
+    /** The roll calls of the longest waits in a stretch, one for each reason. Only waits that began at or after {@code sinceNanos} count. */
     List<RollCall> longest(long sinceNanos, Interval stretch, Predicate<Reason> wanted) {
         List<Wait> waits = new ArrayList<>();
-        Map<List<NodeId>, Reason> open = new LinkedHashMap<>();
+        Map<List<NodeId>, Reason> ongoing = new LinkedHashMap<>();
         List<Reason> reasons = Reasons.between(story.trace(), sinceNanos, stretch.toNanos());
         for (Reason reason : reasons) {
             List<NodeId> key = List.of(reason.node(), reason.party());
-            Reason before = open.get(key);
+            Reason before = ongoing.get(key);
             // A client's retry goes on with the same wait, but a node that waits again has begun a
             // new round.
             boolean goesOn = before != null
@@ -51,11 +55,11 @@ record NodeWaits(StoryBuilder story) {
                     && !reason.party().equals(reason.node())
                     && before.atNanos() >= stretch.fromNanos();
             if (wanted.test(reason) && !goesOn) {
-                open.put(key, reason);
-                add(before, reason.atNanos(), stretch, waits);
+                ongoing.put(key, reason);
+                addWait(before, reason.atNanos(), stretch, waits);
             }
         }
-        open.values().forEach(reason -> add(reason, stretch.toNanos(), stretch, waits));
+        ongoing.values().forEach(reason -> addWait(reason, stretch.toNanos(), stretch, waits));
         Set<String> reasonsTold = new TreeSet<>();
         waits.sort(Comparator.comparingLong(wait -> -wait.time.nanos()));
         List<RollCall> calls = waits.stream()
@@ -72,7 +76,7 @@ record NodeWaits(StoryBuilder story) {
                 .toList();
     }
 
-    /** The wait of the node that refused a call. If two nodes need each other and refuse for different reasons, chance decides whose wait is longer, so both are told. */
+    /** If two nodes wait for each other and refuse for different reasons, the roll call of the other node, so that the story tells both sides. */
     private Optional<RollCall> otherSide(RollCall call, List<Wait> waits, List<Reason> reasons) {
         return onlyRefusal(call)
                 .flatMap(refusal -> waits.stream()
@@ -103,7 +107,7 @@ record NodeWaits(StoryBuilder story) {
     }
 
     /** Adds the part of a wait that lies in the stretch. Does nothing for other reasons than waits. */
-    private void add(@Nullable Reason reason, long untilNanos, Interval stretch, List<Wait> waits) {
+    private void addWait(@Nullable Reason reason, long untilNanos, Interval stretch, List<Wait> waits) {
         if (reason == null
                 || reason.kind() != Reason.Kind.WAITS
                 || untilNanos <= stretch.fromNanos()
@@ -127,17 +131,17 @@ record NodeWaits(StoryBuilder story) {
         }
     }
 
-    /** The roll call of a wait; empty if it explains nothing. Its messages are those of the handler that began to wait. A leader's next message to a follower asks for its whole log. */
+    /** The roll call of a wait; empty if it explains nothing. It covers the messages sent when the wait began, and a leader's later requests. */
     private Optional<RollCall> rollCall(Wait wait, List<Reason> reasons) {
         Reason reason = wait.reason;
         RoleSpan role = story.timeline().role(reason.node(), wait.time.fromNanos());
         boolean replicates = reason.needed() > 0 && role != null && role.leads();
-        Set<String> asking =
+        Set<String> requestTypes =
                 replicates ? askingTypes(reason.node(), wait.time.toNanos()) : new TreeSet<>();
         Set<NodeId> unasked = new TreeSet<>(story.nodes());
         unasked.remove(reason.node());
         List<Peer> earlier = role != null && replicates
-                ? earlierAnswers(wait, reasons, role, asking)
+                ? earlierAnswers(wait, reasons, role, requestTypes)
                 : List.of();
         if (replicates && earlier.size() >= reason.needed()) {
             return Optional.empty();
@@ -146,7 +150,7 @@ record NodeWaits(StoryBuilder story) {
         Interval time = new Interval(
                 replicates ? wait.time.fromNanos() : reason.atNanos(), wait.time.toNanos());
         Predicate<Sent> asks = sent -> sent.cause() == reason.cause()
-                || (replicates && asking.contains(sent.message().type()));
+                || (replicates && requestTypes.contains(sent.message().type()));
         List<Peer> peers = new RollCalls(
                         story, reason.node(), time, asks.and(sent -> unasked.remove(sent.to())))
                 .peers(sent -> replicates && sent.cause() == reason.cause());
@@ -158,7 +162,7 @@ record NodeWaits(StoryBuilder story) {
             peers = List.of();
         }
         long obstacles = peers.stream().filter(Peer::isObstacle).count();
-        long possible = earlier.size()
+        long possibleAnswers = earlier.size()
                 + peers.size()
                 - obstacles
                 + (role == null && peers.size() >= reason.needed() ? 0 : unasked.size());
@@ -169,7 +173,7 @@ record NodeWaits(StoryBuilder story) {
         boolean tooFew = obstacles > 0
                 && hadTime
                 && time.fromNanos() == reason.atNanos()
-                && possible < reason.needed();
+                && possibleAnswers < reason.needed();
         if (!tooFew && !replicates && beganOwnRound(reason, reasons)) {
             return Optional.empty();
         }
@@ -182,7 +186,7 @@ record NodeWaits(StoryBuilder story) {
                 tooFew));
     }
 
-    /** Whether the handler of a wait also began a round of its own. Its messages then belong to that round, such as the promises of Paxos. They explain the party's wait only if they fail. */
+    /** Whether the step that began to wait for a party also began a round of its own, as in Paxos. Its messages then explain the wait only if they fail. */
     private static boolean beganOwnRound(Reason wait, List<Reason> reasons) {
         return !wait.party().equals(wait.node())
                 && reasons.stream()
@@ -191,7 +195,7 @@ record NodeWaits(StoryBuilder story) {
                                 && reason.needed() > 0);
     }
 
-    /** Shortens a wait to the answer to its party. An entry that was applied before the stretch may have ended it, too. */
+    /** Ends a wait when the node answered the waiting party, or when it applied an entry before the stretch began. */
     private Wait upToAnswer(Wait wait) {
         Reason reason = wait.reason;
         long fromNanos = wait.time.fromNanos();
@@ -212,9 +216,9 @@ record NodeWaits(StoryBuilder story) {
                 .orElse(wait);
     }
 
-    /** The peers that may have answered a leader's earlier messages for this wait. A client's retry voids no answer. */
+    /** The peers that may have answered a leader's earlier requests for this wait. Their answers still count after the client has retried. */
     private List<Peer> earlierAnswers(
-            Wait wait, List<Reason> reasons, RoleSpan role, Set<String> asking) {
+            Wait wait, List<Reason> reasons, RoleSpan role, Set<String> requestTypes) {
         Reason first = reasons.stream()
                 .filter(reason -> reason.node().equals(role.node())
                         && reason.party().equals(wait.reason.party())
@@ -228,7 +232,7 @@ record NodeWaits(StoryBuilder story) {
                         new Interval(first.atNanos(), wait.time.toNanos()),
                         sent -> sent.cause() >= first.cause()
                                 && sent.atNanos() < wait.time.fromNanos()
-                                && asking.contains(sent.message().type()))
+                                && requestTypes.contains(sent.message().type()))
                 .peers(sent -> true).stream()
                         .filter(peer -> peer.fate() == ReplyStatus.ANSWERED
                                 || peer.fate() == ReplyStatus.RECEIVED)

@@ -52,14 +52,18 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The story of an outage, or of one slow answer. It tells the longest stretches in which nothing changed. */
+/**
+ * Builds the story of a time in which a client was not served. It cuts that time into stretches in
+ * which no fault, process or leader changed, explains the longest ones with {@link StretchStory},
+ * and adds the elections and the client's timeouts.
+ */
 public record OutageStory(
         StoryBuilder story, NodeId client, Interval time, Outage.Kind kind, List<NodeId> replicas) {
     private static final int STRETCHES_AT_MOST = 3;
     private static final int EXAMINED_AT_MOST = 8;
 
     /** A story ends when its stretches cover this share of the outage. */
-    private static final double COVERED = 0.75;
+    private static final double COVERED_SHARE = 0.75;
 
     public List<Claim> tell() {
         List<Operation> late = requests()
@@ -92,7 +96,7 @@ public record OutageStory(
         story.faults().driftingClocks().forEach(story::add);
         // Retries keep a queue long after the fault that began it.
         long sinceNanos = queued && story.steps().has(Path.Queue.class) ? 0 : time.fromNanos();
-        Operation whole = slow.filter(this::spans).orElse(null);
+        Operation spanning = slow.filter(this::spans).orElse(null);
         Claim outage = new OutageClaim.Outage(
                 time.toNanos(),
                 time.fromNanos(),
@@ -100,13 +104,13 @@ public record OutageStory(
                 shard(),
                 kind,
                 replicas,
-                whole,
+                spanning,
                 stretches,
                 lastsToEnd(),
                 !late.isEmpty(),
                 Refusals.reached(client, time, story.trace()));
         List<Claim> claims = story.end(sinceNanos, time.toNanos(), outage);
-        outlasting().filter(_ -> whole == null).ifPresent(claims::add);
+        outlasting().filter(_ -> spanning == null).ifPresent(claims::add);
         return claims;
     }
 
@@ -117,7 +121,7 @@ public record OutageStory(
                                 request.ok() && request.returnedNanos() >= time.toNanos());
     }
 
-    /** The request that waited clearly longer than the outage lasted. Answers to later requests end an outage, although an earlier request may wait much longer. */
+    /** The request that waited over a quarter longer than the outage lasted. Answers to later requests can end an outage before it returns. */
     private Optional<Outlasted> outlasting() {
         return requests()
                 .filter(request -> time.contains(request.invokedNanos()))
@@ -186,10 +190,10 @@ public record OutageStory(
                 .limit(EXAMINED_AT_MOST)
                 .toList();
         Map<List<Object>, List<Stretch>> byGist = new LinkedHashMap<>();
-        long toldNanos = 0;
-        for (int i = 0; i < longest.size() && toldNanos < COVERED * time.nanos(); i++) {
+        long coveredNanos = 0;
+        for (int i = 0; i < longest.size() && coveredNanos < COVERED_SHARE * time.nanos(); i++) {
             Stretch stretch = tell(longest.get(i));
-            toldNanos += stretch.time().nanos();
+            coveredNanos += stretch.time().nanos();
             stretch.claims().stream()
                     .findFirst()
                     .ifPresent(first -> byGist.computeIfAbsent(gist(first), _ -> new ArrayList<>())
@@ -204,7 +208,7 @@ public record OutageStory(
                 .toList();
     }
 
-    /** What a claim says, without parties and times. */
+    /** A key that is equal for claims that differ only in their parties and times. */
     public static List<Object> gist(Claim claim) {
         return claim instanceof RollCall call
                 ? List.of(
@@ -259,9 +263,9 @@ public record OutageStory(
                 .mapToLong(RoleSpan::fromNanos)
                 .filter(nanos -> nanos <= time.fromNanos())
                 .reduce(sinceNanos, Math::max);
-        Interval unseen = new Interval(ledNanos, time.toNanos());
+        Interval searched = new Interval(ledNanos, time.toNanos());
         story.timeline().leaderships().stream()
-                .filter(led -> led.ended() instanceof Noted && unseen.contains(led.toNanos()))
+                .filter(led -> led.ended() instanceof Noted && searched.contains(led.toNanos()))
                 .limit(1)
                 .forEach(led -> {
                     Noted end = (Noted) Objects.requireNonNull(led.ended());
@@ -277,9 +281,9 @@ public record OutageStory(
     /** Tells of the last request that the client gave up. A client that waits out its timeout makes the outage outlast the fault. */
     private void tellGivingUp() {
         // An open client asks again while a request waits.
-        boolean open = requests().anyMatch(request -> !request.client().equals(client.owner()));
+        boolean isOpenClient = requests().anyMatch(request -> !request.client().equals(client.owner()));
         requests()
-                .filter(request -> !open
+                .filter(request -> !isOpenClient
                         && request.outcome() == Outcome.INFO
                         && request.returnedNanos() > time.fromNanos()
                         && request.returnedNanos() <= time.toNanos()
@@ -290,13 +294,13 @@ public record OutageStory(
                         new ReplicationClaim.GaveUp(operation.returnedNanos(), operation)));
     }
 
-    /** The inputs that nodes sent as candidates. A refusal of any other message is no vote. */
+    /** The numbers of the inputs whose messages came from candidates. Only a refusal of such a message is a refused vote. */
     private Set<Integer> candidatesRequests() {
         Set<NodeId> candidates = new LinkedHashSet<>();
         Set<Long> underWay = new LinkedHashSet<>();
         Set<Integer> inputs = new LinkedHashSet<>();
         // A proposer may give up in the very step in which it asks.
-        Noted bid = null;
+        Noted lastCandidacy = null;
         for (TraceEvent event : story.trace().events()) {
             if (event.atNanos() > time.toNanos()) {
                 break;
@@ -306,14 +310,14 @@ public record OutageStory(
                 when noted.fact() instanceof Fact.Role role -> {
                     if (role.stands()) {
                         candidates.add(noted.node());
-                        bid = noted;
+                        lastCandidacy = noted;
                     } else {
                         candidates.remove(noted.node());
                     }
                 }
                 case Sent sent -> {
                     if (candidates.contains(sent.from())
-                            || (bid != null && bid.cause() == sent.cause())) {
+                            || (lastCandidacy != null && lastCandidacy.cause() == sent.cause())) {
                         underWay.add(sent.id());
                     }
                 }
@@ -330,30 +334,30 @@ public record OutageStory(
 
     /** Tells of the candidacies and new leaders. An election that began after the answer had left did not delay it. */
     private void tellElections(long answeredNanos) {
-        List<RoleSpan> bids = story.timeline().roles().stream()
+        List<RoleSpan> standing = story.timeline().roles().stream()
                 .filter(role -> role.role().stands() && time.contains(role.fromNanos()))
                 .toList();
-        if (!bids.isEmpty() && bids.getFirst().fromNanos() > answeredNanos) {
+        if (!standing.isEmpty() && standing.getFirst().fromNanos() > answeredNanos) {
             return;
         }
         // A pre-vote, or a search for a leader, begins no epoch.
-        Set<List<Object>> known = new LinkedHashSet<>();
-        List<RoleSpan> begun = story.timeline().roles().stream()
+        Set<List<Object>> seenEpochs = new LinkedHashSet<>();
+        List<RoleSpan> candidacies = story.timeline().roles().stream()
                 .filter(role -> role.role().kind() == RoleKind.CANDIDATE
                         || role.role().kind() == RoleKind.PROPOSER)
-                .filter(role -> known.add(List.of(role.node(), role.epoch()))
+                .filter(role -> seenEpochs.add(List.of(role.node(), role.epoch()))
                         && role.role().stands()
                         && time.contains(role.fromNanos()))
                 .toList();
         List<NodeId> nodes =
-                begun.stream().map(RoleSpan::node).distinct().sorted().toList();
-        if (begun.stream().map(RoleSpan::epoch).distinct().count() > 2) {
+                candidacies.stream().map(RoleSpan::node).distinct().sorted().toList();
+        if (candidacies.stream().map(RoleSpan::epoch).distinct().count() > 2) {
             story.add(new OutageClaim.Candidacies(
-                    begun.getFirst().fromNanos(),
+                    candidacies.getFirst().fromNanos(),
                     time.toNanos(),
                     nodes,
-                    begun.size(),
-                    begun.getFirst().role().kind() == RoleKind.PROPOSER));
+                    candidacies.size(),
+                    candidacies.getFirst().role().kind() == RoleKind.PROPOSER));
             Set<Integer> requests = candidatesRequests();
             Reasons refusals = new Reasons();
             Reasons.between(story.trace(), time.fromNanos(), time.toNanos()).stream()
@@ -365,8 +369,8 @@ public record OutageStory(
                     .limit(1)
                     .filter(refused -> refused.count() > 1)
                     .forEach(story::add);
-        } else if (!bids.isEmpty()) {
-            List<Input> inputs = story.inputsBefore(bids.getFirst().began());
+        } else if (!standing.isEmpty()) {
+            List<Input> inputs = story.inputsBefore(standing.getFirst().began());
             // A timer that sets itself again is a period, and no timeout.
             if (inputs.size() > 1
                     && inputs.getFirst() instanceof TimerFired fired

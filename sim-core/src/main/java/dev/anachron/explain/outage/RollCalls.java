@@ -32,7 +32,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Follows some messages of one caller, and their answers, by the ids of messages, inputs and requests. */
+/**
+ * Builds the peers of a {@link RollCall}: follows the messages that one caller sent in an interval,
+ * and their answers, through the trace, and classifies what became of each, such as answered, lost
+ * or late.
+ */
 final class RollCalls {
     private final StoryBuilder story;
     private final NodeId caller;
@@ -50,7 +54,7 @@ final class RollCalls {
     private final Map<NodeId, Long> lastDone = new TreeMap<>();
 
     /** The ids of messages that repeat a request to a peer whose result has already arrived, as in PBFT. */
-    private final Set<Long> repeated = new TreeSet<>();
+    private final Set<Long> needlessIds = new TreeSet<>();
 
     /** One message of the caller, and what became of it and of its answer. */
     private static final class Call {
@@ -86,10 +90,10 @@ final class RollCalls {
         this.time = time;
         this.paths = new CriticalPaths(story.timeline());
         for (TraceEvent event : story.trace().events()) {
-            if (event instanceof Delivered got
-                    && got.to().equals(caller)
-                    && got.message() instanceof Response.Done done) {
-                lastDone.merge(got.from(), done.serial(), Math::max);
+            if (event instanceof Delivered delivery
+                    && delivery.to().equals(caller)
+                    && delivery.message() instanceof Response.Done done) {
+                lastDone.merge(delivery.from(), done.serial(), Math::max);
             }
             if (event.atNanos() > time.toNanos() && underWay.isEmpty() && byInput.isEmpty()) {
                 break;
@@ -114,7 +118,7 @@ final class RollCalls {
         if (sent.message() instanceof Request request && request.client().equals(caller)) {
             byRequest.put(List.of(sent.to(), request.serial(), request.attempt()), call);
             if (lastDone.getOrDefault(sent.to(), -1L) == request.serial()) {
-                repeated.add(sent.id());
+                needlessIds.add(sent.id());
             }
         }
     }
@@ -124,16 +128,16 @@ final class RollCalls {
             Call call = underWay.remove(dropped.id());
             call.dropped = dropped;
             call.disturbance = dropped.disturbance();
-        } else if (event instanceof Delivered got && underWay.containsKey(got.id())) {
-            Call call = underWay.remove(got.id());
-            call.disturbance = got.disturbance() == null ? call.disturbance : got.disturbance();
+        } else if (event instanceof Delivered delivery && underWay.containsKey(delivery.id())) {
+            Call call = underWay.remove(delivery.id());
+            call.disturbance = delivery.disturbance() == null ? call.disturbance : delivery.disturbance();
             if (call.handled == null) {
-                call.handled = got;
-                byInput.put(got.number(), call);
+                call.handled = delivery;
+                byInput.put(delivery.number(), call);
             } else {
-                call.answered = got.atNanos() <= time.toNanos();
+                call.answered = delivery.atNanos() <= time.toNanos();
             }
-            noteDelay(call, got);
+            noteDelay(call, delivery);
         } else if (!(event instanceof Input)) {
             Call call = byInput.get(event.cause());
             if (call != null && call.delay == null && call.reply == null) {
@@ -178,9 +182,11 @@ final class RollCalls {
     }
 
     /**
-     * Each peer with the message that came furthest, unless only a needless repetition failed.
+     * For each peer, the caller's message that got furthest. A peer is left out if only a needless
+     * repetition to it failed.
      *
-     * @param isNew selects the messages, other than requests, to which no earlier message can be the answer
+     * @param isNew whether a message between nodes needs an answer of its own, so that getting none
+     *     counts as silence
      */
     List<Peer> peers(Predicate<Sent> isNew) {
         Map<Integer, String> refusals = new TreeMap<>();
@@ -197,14 +203,14 @@ final class RollCalls {
         calls.forEach(call -> peers.merge(
                 call.sent.to(),
                 peer(call, refusals, isNew.test(call.sent)),
-                (earlier, later) -> saysMore(later, earlier) ? later : earlier));
+                (earlier, later) -> isMoreTelling(later, earlier) ? later : earlier));
         return peers.values().stream()
                 .filter(peer ->
-                        !peer.isObstacle() || !repeated.contains(peer.message().id()))
+                        !peer.isObstacle() || !needlessIds.contains(peer.message().id()))
                 .toList();
     }
 
-    private static boolean saysMore(Peer later, Peer first) {
+    private static boolean isMoreTelling(Peer later, Peer first) {
         // A client's retry that got through does not show why the retry was needed.
         boolean retry = List.of(ReplyStatus.SILENT, ReplyStatus.RECEIVED, ReplyStatus.ANSWERED)
                         .contains(later.fate())
@@ -259,7 +265,7 @@ final class RollCalls {
         return harmless ? null : story.faults().strike(disturbance.fault());
     }
 
-    /** The end of a pause between a message and the peer's reaction. A step has the time of its request, so without this a paused peer would seem to act. */
+    /** The end of a pause that delayed the peer's reaction; null if there was none. Without it, the story would show a paused peer acting. */
     private @Nullable ProcessChanged resumed(Call call) {
         TraceEvent acted = call.reply != null && call.reply.atNanos() <= time.toNanos()
                 ? call.reply
@@ -280,21 +286,21 @@ final class RollCalls {
 
     private ReplyStatus fate(Call call, boolean isNew, boolean refused) {
         boolean replied = call.reply != null && call.reply.atNanos() <= time.toNanos();
-        Optional<ReplyStatus> atFirst = stopped(call, call.sent.atNanos());
-        Optional<ReplyStatus> atLast = stopped(call, time.toNanos() - 1);
+        Optional<ReplyStatus> stateAtSend = stopped(call, call.sent.atNanos());
+        Optional<ReplyStatus> stateAtEnd = stopped(call, time.toNanos() - 1);
         if (call.answered) {
             return refused ? ReplyStatus.REFUSED : ReplyStatus.ANSWERED;
         } else if (call.dropped != null && replied) {
             return ReplyStatus.ANSWER_LOST;
         } else if (call.dropped != null && call.handled == null) {
             return switch (call.dropped.disturbance().effect()) {
-                case RECEIVER_DOWN -> atFirst.orElse(ReplyStatus.DOWN);
+                case RECEIVER_DOWN -> stateAtSend.orElse(ReplyStatus.DOWN);
                 case QUEUE_FULL -> ReplyStatus.QUEUE_FULL;
                 // A node that was down would not have answered either.
-                default -> atFirst.filter(ReplyStatus.DOWN::equals).orElse(ReplyStatus.LOST);
+                default -> stateAtSend.filter(ReplyStatus.DOWN::equals).orElse(ReplyStatus.LOST);
             };
-        } else if (atLast.isPresent() && !replied) {
-            return atFirst.filter(fate -> call.handled == null).orElse(atLast.get());
+        } else if (stateAtEnd.isPresent() && !replied) {
+            return stateAtSend.filter(fate -> call.handled == null).orElse(stateAtEnd.get());
         } else if (call.delay != null) {
             return ReplyStatus.LATE;
         } else if (call.handled == null) {
@@ -309,7 +315,7 @@ final class RollCalls {
                 : ReplyStatus.RECEIVED;
     }
 
-    /** The first message of a leader to each other node in this time. */
+    /** The roll call of a leader's first message to each of the {@code others} in this time. */
     static RollCall ofLeader(
             StoryBuilder story, NodeId leader, Interval time, List<NodeId> others) {
         Set<NodeId> unasked = new TreeSet<>(others);

@@ -8,9 +8,9 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 
-/** The story of two events whose logical times do not fit the happened-before relation. */
+/** Builds the story of two events whose logical times do not fit the happened-before relation, with the last events of both nodes. */
 public final class ClockStory {
-    private static final int EVENTS_OF_A_NODE = 3;
+    private static final int EVENTS_PER_NODE = 3;
 
     private ClockStory() {}
 
@@ -21,7 +21,7 @@ public final class ClockStory {
                     .filter(noted ->
                             noted.node().equals(last.node()) && noted.fact() instanceof Fact.Event)
                     .toList();
-            StoryBuilder.last(events, EVENTS_OF_A_NODE).forEach(story::state);
+            StoryBuilder.last(events, EVENTS_PER_NODE).forEach(story::state);
         }
         NodeClaim.Misordered.Relation relation =
                 event(first).time().isBefore(event(second).time())

@@ -49,8 +49,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Finds the story of a violation, from one trace alone. What happened is followed back along its causes; what did not happen is
- * followed forward, a request by {@code RollCalls} and a change by {@code ChangePaths}.
+ * The entry to stories: picks the story class that fits a verdict's {@link Violation}, and returns
+ * its claims. A story uses only the trace of one run. It follows events back to their causes, and
+ * follows missing answers or copies forward to where they ended.
  */
 public final class Explanation {
 
@@ -127,25 +128,25 @@ public final class Explanation {
 
     private static List<Claim> ofConflict(
             Violation.Conflict conflict, Dossier run, StoryBuilder story) {
-        List<Operation> all = conflict.operations();
-        Operation last = all.getLast();
+        List<Operation> operations = conflict.operations();
+        Operation last = operations.getLast();
         return switch (conflict.kind()) {
-            case CYCLE, WRONG_TOTAL, OVERDRAFT -> TransactionStory.of(all, story);
+            case CYCLE, WRONG_TOTAL, OVERDRAFT -> TransactionStory.of(operations, story);
             case CHANGES ->
-                or(
-                        all.stream().allMatch(operation -> operation.command().locks())
+                orElse(
+                        operations.stream().allMatch(operation -> operation.command().locks())
                                 ? of(new MutualExclusion().judge(run), run)
                                 : List.of(),
-                        () -> ChangesStory.of(all, story));
+                        () -> ChangesStory.of(operations, story));
             case DOUBLE_CLAIM ->
-                or(
-                        DoubleClaimStory.of(all, story),
-                        () -> of(ProofRoles.among(all, run), run, story));
-            case EMPTY_READS -> EmptyReadStory.of(all, story);
+                orElse(
+                        DoubleClaimStory.of(operations, story),
+                        () -> of(ProofRoles.among(operations, run), run, story));
+            case EMPTY_READS -> EmptyReadStory.of(operations, story);
             case UNLOCKED_WRITE -> LockStory.of(last, story);
             case REFUSED_WRITE -> LockStory.ofRefused(last, story);
             case OLD_COPY -> WatchStory.ofCopy(last, story);
-            case WORKLOAD -> WorkloadStory.of(all, story);
+            case WORKLOAD -> WorkloadStory.of(operations, story);
         };
     }
 
@@ -154,14 +155,14 @@ public final class Explanation {
         Noted last = facts.getLast();
         return first.fact() instanceof Fact.Event
                 ? ClockStory.of(first, last, story)
-                : or(
+                : orElse(
                         first.fact() instanceof Fact.Lease
                                 ? LockStory.ofTwoHolds(first, last, story)
                                 : GeneralsStory.of(facts, story),
                         () -> FactStory.of(facts, story));
     }
 
-    private static List<Claim> or(List<Claim> special, Supplier<List<Claim>> general) {
+    private static List<Claim> orElse(List<Claim> special, Supplier<List<Claim>> general) {
         return special.isEmpty() ? general.get() : special;
     }
 
@@ -198,7 +199,7 @@ public final class Explanation {
                 .toList();
     }
 
-    /** Whether the story of a violation consists of such steps. */
+    /** Whether a violation concerns the sessions, locks or watches of a coordination service. */
     public static boolean isAboutSessions(Violation violation, Dossier run) {
         return violation instanceof Violation.BrokenInvariant broken
                 && broken.facts().stream()

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The story of wrong decisions by oral messages: who altered the order, and what each lieutenant had heard. */
+/** Builds the story of a wrong decision of Byzantine generals: who altered the order, and what each lieutenant had heard. */
 final class GeneralsStory {
     private final StoryBuilder story;
     private final long instance;
@@ -83,7 +83,7 @@ final class GeneralsStory {
 
     /** Tells the first lie of each lieutenant. One who has decided passes nothing on any more, which is no lie. */
     private void tellTraitors(long untilNanos) {
-        int longest = story.trace()
+        int maxPathLength = story.trace()
                 .of(Sent.class)
                 .filter(sent -> sent.message() instanceof OralMessage)
                 .mapToInt(sent -> path(sent.message()).size())
@@ -100,7 +100,7 @@ final class GeneralsStory {
             List<NodeId> path = Stream.concat(path(heard.message()).stream(), Stream.of(heard.to()))
                     .toList();
             long doneNanos = decidedNanos.getOrDefault(heard.to(), untilNanos);
-            if (path.size() <= longest && heard.atNanos() < Math.min(untilNanos, doneNanos)) {
+            if (path.size() <= maxPathLength && heard.atNanos() < Math.min(untilNanos, doneNanos)) {
                 GeneralsClaim.Passed passed = passed(heard.atNanos(), path, heard);
                 if (!passed.isLoyal() && toldTraitors.add(heard.to())) {
                     story.add(passed);

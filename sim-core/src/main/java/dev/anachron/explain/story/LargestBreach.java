@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The remark after a story, which tells only the first breach of a promise. */
+/** Finds the worst case of a broken promise, such as the stalest read. It is added as a remark, since the story tells only the first case. */
 public final class LargestBreach {
     private LargestBreach() {}
 
@@ -29,7 +29,7 @@ public final class LargestBreach {
                     read,
                     run.history().operation(verdict.largest().get(0).operation())));
         }
-        if (!(violation instanceof Violation.WrongAnswer told)
+        if (!(violation instanceof Violation.WrongAnswer wrong)
                 || verdict.violation() instanceof Violation.Exceeded) {
             return Optional.empty();
         }
@@ -37,7 +37,7 @@ public final class LargestBreach {
                 Staleness.of(run).stream().filter(ReadStaleness::stale).toList();
         return stale.stream()
                 .max(Comparator.comparingLong(ReadStaleness::staleNanos))
-                .filter(oldest -> stale.size() > 1 && !oldest.read().equals(told.answer()))
+                .filter(oldest -> stale.size() > 1 && !oldest.read().equals(wrong.answer()))
                 .map(oldest -> new Conclusion.Stalest(
                         oldest.read().returnedNanos(),
                         oldest.read(),

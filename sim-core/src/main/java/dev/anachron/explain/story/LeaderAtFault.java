@@ -14,7 +14,7 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Tells who led when the first fault of a story began, if that matters and the story does not say it. */
+/** Inserts a step into a finished story that names the leader at the time of the first fault, if the leader matters and no step names it yet. */
 record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
 
     /** Adds at most one step, just before the fault. */

@@ -22,11 +22,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The story of a storm: the faults before it, the loop that feeds it, and whether clients were still served. */
+/** Builds the story of a storm, a flood of messages or timers that does not end: the faults before it, its loop, and whether clients were served. */
 public final class StormStory {
 
     /** The loop is sought this many events into the storm, when it has settled. */
-    private static final int SETTLED = 100;
+    private static final int SETTLING_EVENTS = 100;
 
     private StormStory() {}
 
@@ -52,7 +52,7 @@ public final class StormStory {
                                 && fired.node().equals(storm.node())
                                 && type(fired).equals(type)
                         : event instanceof Sent sent && sent.message().type().equals(type))
-                .limit(SETTLED)
+                .limit(SETTLING_EVENTS)
                 .toList();
         List<Input> inputs = new ArrayList<>();
         for (List<Link> links : CausalGraph.causes(trace.events(), StoryBuilder.last(typical, 1))

@@ -1,9 +1,10 @@
 package dev.anachron.explain.text;
 
 /**
- * One wording of a story's cause.
+ * A short text that says why a promise broke. Reports choose among several such wordings by their
+ * length.
  *
- * @param sentences how many the text has
+ * @param sentences the number of sentences in the text
  * @param ofDesign whether it names the rule of the protocol that allowed the harm
  */
 public record Cause(String text, int sentences, boolean ofDesign) {

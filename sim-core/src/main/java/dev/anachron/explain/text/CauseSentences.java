@@ -30,11 +30,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The cause of a story in few words, without types of messages and numbers of entries. */
+/**
+ * Words the cause of a story in one or two plain sentences, such as "n1 was cut off, and still
+ * believed that it was the leader." It picks the story's decisive claim (the <i>mechanism</i>) and
+ * offers wordings from long to short. {@code blamed} selects the fault types that may be named.
+ */
 record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blamed) {
 
-    /** The kinds of claims whose sentences in the story are plain enough. */
-    private static final List<Class<?>> PLAIN = List.of(
+    /** The kinds of claims whose full sentences are plain enough to be quoted unchanged. */
+    private static final List<Class<?>> QUOTED_CLAIMS = List.of(
             ReplicationClaim.Rule.class,
             ReplicationClaim.Unrepaired.class,
             ReplicationClaim.ClockError.class,
@@ -58,7 +62,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
             TransactionClaim.SkewedSnapshot.class,
             TransactionClaim.SplitSnapshot.class);
 
-    /** The mechanism with what completes it, and then ever shorter wordings. The last has one sentence. */
+    /** The wordings, the longest first; the last has one sentence. With {@code withRules}, they may add a node's rule or a clock error. */
     Stream<Cause> wordings(boolean withRules) {
         Claim mechanism = mechanism().orElse(null);
         List<Cause> full = mechanism == null ? List.of() : wordings(mechanism);
@@ -97,7 +101,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     /** The wordings of one mechanism. If it takes two sentences, there is also a wording in one. */
     private List<Cause> wordings(Claim mechanism) {
         return switch (mechanism) {
-            case ReplicationClaim.Overlap sets -> disjointQuorums(sets);
+            case ReplicationClaim.Overlap overlap -> disjointQuorums(overlap);
             case ReplicationClaim.Outnumbered lost -> outnumbered(lost);
             case ReplicationClaim.Merged merged ->
                 inTwoSentences(
@@ -119,17 +123,17 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 new Cause(narrator.words(claim), 2, /* ofDesign= */ false), Cause.event(summary));
     }
 
-    private List<Cause> disjointQuorums(ReplicationClaim.Overlap sets) {
-        if (HeldVersion.nodes(sets.read().replicas()).stream()
-                .anyMatch(sets.write().replicas()::contains)) {
+    private List<Cause> disjointQuorums(ReplicationClaim.Overlap overlap) {
+        if (HeldVersion.nodes(overlap.read().replicas()).stream()
+                .anyMatch(overlap.write().replicas()::contains)) {
             return List.of();
         }
         Cause disjoint = Cause.design("The quorums did not overlap.");
         return List.of(
-                uninformed(sets)
+                uninformed(overlap)
                         .map(node ->
                                 Cause.event(withFault(node, "lacked the write")).then(disjoint))
-                        .orElseGet(() -> Cause.design(narrator.words(sets))),
+                        .orElseGet(() -> Cause.design(narrator.words(overlap))),
                 disjoint);
     }
 
@@ -158,18 +162,18 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .isPresent();
     }
 
-    /** The node of a claim from which a fault kept the news. */
+    /** The node in a claim that missed a write or an election because of a fault; empty if there is none. */
     private Optional<NodeId> uninformed(Claim claim) {
         List<NodeId> nodes = switch (claim) {
             case EventClaim.Unaware unaware -> List.of(unaware.own().node());
             case ReplicationClaim.Behind behind -> List.of(behind.node());
             case ReplicationClaim.Lacked lacked -> List.of(lacked.node());
-            case ReplicationClaim.Overlap sets -> HeldVersion.nodes(sets.read().replicas());
+            case ReplicationClaim.Overlap overlap -> HeldVersion.nodes(overlap.read().replicas());
             case EventClaim.Disturbed woken
             when woken.next() != null -> List.of(woken.message().to());
             default -> List.of();
         };
-        return nodes.stream().filter(node -> !effects(node, "").isEmpty()).findFirst();
+        return nodes.stream().filter(node -> !faultPhrases(node, "").isEmpty()).findFirst();
     }
 
     /** The short sentence for a claim; empty if it has none. */
@@ -216,10 +220,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     }
 
     private static boolean isQuoted(Claim claim) {
-        return PLAIN.stream().anyMatch(kind -> kind.isInstance(claim));
+        return QUOTED_CLAIMS.stream().anyMatch(kind -> kind.isInstance(claim));
     }
 
-    /** Names the other end if a partition cut only one link of a node. */
+    /** {@code " from n2"} if the story's only fault cut the link between this node and n2; otherwise empty. */
     private String onlyLink(NodeId node) {
         return story.all(EventClaim.Fault.class)
                 .map(fault -> fault.event().description())
@@ -234,9 +238,9 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .orElse("");
     }
 
-    /** A sentence about a node, which begins with the fault that kept the news from it. */
-    private String withFault(NodeId node, String deed) {
-        // The sender may be the one that is alone.
+    /** A sentence that says which fault hit a node, and then what the node did: "n1 was cut off, and ...". */
+    private String withFault(NodeId node, String action) {
+        // Name the senders, since the partition may have isolated them and not this node.
         List<NodeId> senders = story.all(Path.Messages.class)
                 .filter(messages -> messages.to().contains(node)
                         && messages.fault() != null
@@ -244,15 +248,15 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .flatMap(messages -> messages.by().stream())
                 .distinct()
                 .toList();
-        return withFault(node, senders.isEmpty() ? "" : " from " + NodeId.list(senders), deed);
+        return withFault(node, senders.isEmpty() ? "" : " from " + NodeId.list(senders), action);
     }
 
-    private String withFault(NodeId node, String cutFrom, String deed) {
-        String faults = effects(node, cutFrom);
-        return node + " " + (faults.isEmpty() ? "" : faults + ", and ") + deed + ".";
+    private String withFault(NodeId node, String cutFrom, String action) {
+        String faults = faultPhrases(node, cutFrom);
+        return node + " " + (faults.isEmpty() ? "" : faults + ", and ") + action + ".";
     }
 
-    private String effects(NodeId node, String cutFrom) {
+    private String faultPhrases(NodeId node, String cutFrom) {
         Stream<FaultType> stops = story.all(EventClaim.Processes.class)
                 .filter(processes -> processes.nodes().contains(node)
                         && processes.change() == ProcessChanged.Change.PAUSED)
@@ -263,13 +267,13 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .map(faultChanged -> faultChanged.description().type());
         return Stream.concat(stops, links)
                 .filter(blamed)
-                .map(fault -> effect(fault, cutFrom))
+                .map(fault -> faultPhrase(fault, cutFrom))
                 .filter(phrase -> !phrase.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(" and "));
     }
 
-    private static String effect(FaultType fault, String cutFrom) {
+    private static String faultPhrase(FaultType fault, String cutFrom) {
         return switch (fault) {
             case PARTITION -> "was cut off" + cutFrom;
             case PAUSE, GARBAGE_COLLECTION -> "had been paused";

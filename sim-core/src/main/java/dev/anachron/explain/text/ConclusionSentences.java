@@ -15,7 +15,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 
-/** The sentences with which stories end. */
+/** Turns each {@link Conclusion} into the last sentence of its story, for the {@link Narrator}. {@code say} supplies the names of parties and values. */
 record ConclusionSentences(Notation say) {
     String sentence(Conclusion conclusion) {
         return switch (conclusion) {
@@ -50,25 +50,25 @@ record ConclusionSentences(Notation say) {
             return "at least one acknowledged addition was lost: in the end the store has "
                     + Notation.value(write.command().key(), remaining) + ".";
         }
-        String end;
+        String finalState;
         if (remaining != null) {
-            end = "in the end the store has " + Notation.value(write.command().key(), remaining)
+            finalState = "in the end the store has " + Notation.value(write.command().key(), remaining)
                     + (remaining.equals(Value.NIL)
                             ? ""
                             : write.command() instanceof Command.Remove
                                     ? ", with the item"
                                     : ", without it");
         } else if (!lost.left().isEmpty()) {
-            end = "the cluster goes on without it, although " + say.names(lost.left()) + " still "
+            finalState = "the cluster goes on without it, although " + say.names(lost.left()) + " still "
                     + (lost.left().size() == 1 ? "has" : "have")
                     + " it";
         } else {
-            end = write.command() instanceof Command.Delete
+            finalState = write.command() instanceof Command.Delete
                     ? "in the end the deleted value is there again"
                     : "in the end no node has it";
         }
         return CommandWords.named(write.command()) + " was lost: it had been acknowledged to "
-                + say.name(write.client()) + ", but " + end + ".";
+                + say.name(write.client()) + ", but " + finalState + ".";
     }
 
     private String ofOperation(Conclusion.AboutOperation conclusion) {
@@ -156,8 +156,8 @@ record ConclusionSentences(Notation say) {
     }
 
     private String wentBack(Conclusion.WentBack back, Operation read, Operation before) {
-        boolean same = before.sameClient(read);
-        String who = same ? "it" : say.name(before.client());
+        boolean sameClient = before.sameClient(read);
+        String who = sameClient ? "it" : say.name(before.client());
         String earlier =
                 before.value().equals(Value.NIL) ? "no value" : Value.brief(before.value());
         Value item = back.item();
@@ -166,7 +166,7 @@ record ConclusionSentences(Notation say) {
         } else if (!back.older()) {
             return " read " + Notation.answer(read) + " after " + who + " had read " + earlier;
         }
-        return (same ? " went back in time: after " : " read the past: after " + who + " had read ")
+        return (sameClient ? " went back in time: after " : " read the past: after " + who + " had read ")
                 + earlier + " it "
                 + (read.value().equals(Value.NIL)
                         ? "found no value"
@@ -176,14 +176,14 @@ record ConclusionSentences(Notation say) {
     private String sharedLock(Conclusion.SharedLock shared, String client) {
         NodeId successor = shared.successor();
         LostUpdate update = shared.update();
-        String two = successor == null
+        String breach = successor == null
                 ? "an older write came after a newer one"
                 : shared.both()
                         ? client + " and " + say.name(successor)
                                 + " both wrote as holders of one lock"
                         : client + "'s write arrived after " + say.name(successor)
                                 + " had been given the lock";
-        return two
+        return breach
                 + (update == null
                         ? "."
                         : ", and " + say.withClient(update.lost()) + " is lost: "

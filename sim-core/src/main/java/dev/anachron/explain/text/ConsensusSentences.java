@@ -39,11 +39,11 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.stream.Stream;
 
-/** The sentences for each {@link ConsensusClaim}. */
+/** Turns each {@link ConsensusClaim} into a sentence, for the {@link Narrator}. {@code say} supplies the names of nodes, entries and epochs. */
 record ConsensusSentences(Notation say) {
     String sentence(ConsensusClaim claim) {
         return switch (claim) {
-            case Disagreed two -> disagreed(two) + ".";
+            case Disagreed conflict -> disagreed(conflict) + ".";
             case RuleBroken broken ->
                 broken.step().isEmpty()
                         ? "a node violated the rule " + broken.rule().text() + ". "
@@ -125,10 +125,10 @@ record ConsensusSentences(Notation say) {
                         + SimTime.moment(broke.promisedNanos())
                         + (broke.restarted() ? ", before its restart" : "");
             case SameBallot same -> {
-                boolean own = same.first().node().equals(noted.node());
+                boolean sameNode = same.first().node().equals(noted.node());
                 yield " began " + era(NodeFacts.epoch(noted)) + ", which "
-                        + (own ? "it" : say.name(same.first().node())) + " had already used"
-                        + (own && same.restarted() ? " before its restart" : "");
+                        + (sameNode ? "it" : say.name(same.first().node())) + " had already used"
+                        + (sameNode && same.restarted() ? " before its restart" : "");
             }
             case Committed commit ->
                 " committed " + entry(commit.entry()) + " when "
@@ -173,7 +173,7 @@ record ConsensusSentences(Notation say) {
         };
     }
 
-    /** Only the reply on which a node decided is known to have counted. */
+    /** The words for a reply that must not count. They say "counted" only if the node decided while handling it, and otherwise "got". */
     private String miscounted(Miscounted wrong) {
         return (wrong.decided() ? " counted " : " got ")
                 + say.message(wrong.reply())
@@ -237,22 +237,22 @@ record ConsensusSentences(Notation say) {
                 : "";
     }
 
-    private String disagreed(Disagreed two) {
-        Fact.Append firstEntry = Contents.entry(two.first());
-        Fact.Append secondEntry = Contents.entry(two.second());
+    private String disagreed(Disagreed conflict) {
+        Fact.Append firstEntry = Contents.entry(conflict.first());
+        Fact.Append secondEntry = Contents.entry(conflict.second());
         String who = say.names(
-                Stream.of(two.first().node(), two.second().node()).distinct().toList());
-        String values = value(two.first()).equals(value(two.second()))
-                ? value(two.first()) + " and another such request"
-                : value(two.first()) + " and " + value(two.second());
-        if (two.second().fact() instanceof Fact.Chosen) {
-            return who + " decided different values" + instance(two.second()) + ": " + values;
+                Stream.of(conflict.first().node(), conflict.second().node()).distinct().toList());
+        String values = value(conflict.first()).equals(value(conflict.second()))
+                ? value(conflict.first()) + " and another such request"
+                : value(conflict.first()) + " and " + value(conflict.second());
+        if (conflict.second().fact() instanceof Fact.Chosen) {
+            return who + " decided different values" + instance(conflict.second()) + ": " + values;
         }
         return who + " executed different entries at index "
                 + firstEntry.entry().position() + ": "
                 + (firstEntry.entry().epoch() != secondEntry.entry().epoch()
-                        ? value(two.first()) + " of " + era(firstEntry.entry().epoch()) + ", and "
-                                + value(two.second()) + " of "
+                        ? value(conflict.first()) + " of " + era(firstEntry.entry().epoch()) + ", and "
+                                + value(conflict.second()) + " of "
                                 + era(secondEntry.entry().epoch())
                         : values);
     }
@@ -263,13 +263,14 @@ record ConsensusSentences(Notation say) {
                 : say.name(NodeFacts.candidate(vote));
     }
 
+    /** An epoch in the protocol's own word: {@code term 3} or {@code ballot 3}. */
     private String era(long epoch) {
         return say.era() + " " + epoch;
     }
 
-    /** In brackets; empty for a single node, and for a trace that names none. */
-    private static String share(String how, int count, int nodes) {
-        return nodes < 2 ? "" : " (" + how + share(count, nodes) + ")";
+    /** {@code " (2 of 5 nodes)"}, with the prefix after the bracket; empty if the run has fewer than two nodes. */
+    private static String share(String prefix, int count, int nodes) {
+        return nodes < 2 ? "" : " (" + prefix + share(count, nodes) + ")";
     }
 
     private static String share(Committed commit) {

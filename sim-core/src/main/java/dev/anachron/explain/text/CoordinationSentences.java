@@ -11,7 +11,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Objects;
 
-/** The sentences for locks, sessions and watches. */
+/** Turns each {@link CoordinationClaim}, about locks, sessions and watches, into a sentence. {@code say} supplies the names of parties. */
 record CoordinationSentences(Notation say) {
     String sentence(CoordinationClaim claim) {
         return switch (claim) {
@@ -53,7 +53,7 @@ record CoordinationSentences(Notation say) {
                         + Value.brief(Objects.requireNonNull(answer.seen())) + " from the service, "
                         + (fetched.watch() ? "and set a watch." : "without setting a watch.");
             }
-            case CoordinationClaim.OldCopy old -> used(old) + ": " + why(old) + ".";
+            case CoordinationClaim.OldCopy old -> oldCopyUse(old) + ": " + why(old) + ".";
             case CoordinationClaim.Herd herd -> herd(herd) + ".";
         };
     }
@@ -75,7 +75,7 @@ record CoordinationSentences(Notation say) {
                                 + " before");
     }
 
-    private String used(CoordinationClaim.OldCopy old) {
+    private String oldCopyUse(CoordinationClaim.OldCopy old) {
         Operation read = old.operation();
         return say.name(read.client()) + " still used " + Notation.answer(read) + ", "
                 + SimTime.length(read.invokedNanos() - old.write().returnedNanos()) + " after "

@@ -10,12 +10,12 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.Znodes;
 import dev.anachron.trace.TraceEvent.Noted;
 
-/** The words for a fact that a node noted. */
+/** Turns a fact that a node noted into a sentence without its full stop, such as "n1 became leader". {@code say} supplies the names. */
 record FactSentences(Notation say) {
     String sentence(Noted noted) {
         Fact fact = noted.fact();
         if (fact instanceof Fact.Lease lease) {
-            // Most sentences about a lease must not name the node that noted it.
+            // Handled first: say.name below would record the noting node as named in the sentence.
             return lease(lease, noted.node());
         }
         String node = say.name(noted.node());

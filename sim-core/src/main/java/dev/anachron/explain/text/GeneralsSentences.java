@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The sentences for orders and the decisions that follow from them. */
+/** Turns each {@link GeneralsClaim}, about an order or a decision, into sentences. {@code say} supplies the names of the generals. */
 record GeneralsSentences(Notation say) {
     String sentence(GeneralsClaim claim) {
         return switch (claim) {
@@ -76,6 +76,7 @@ record GeneralsSentences(Notation say) {
                                 : ""));
     }
 
+    /** Groups the parties by the order that they got or gave: {@code "attack" to n2 and n3; nothing to n4}. */
     private <E> String byPlan(
             List<E> events,
             Function<E, Message> message,

@@ -29,81 +29,81 @@ import dev.anachron.spi.internal.TransactionStep.Waited;
 
 import java.util.List;
 
-/** The sentence for each step in the journal of transactions, without its full stop. */
+/** Turns each step in the journal of transactions into a sentence without its full stop, such as "T1 (ann) committed". */
 record JournalSentences(Notation say) {
-    String sentence(TransactionStepClaim took) {
-        TransactionStep step = took.step();
+    String sentence(TransactionStepClaim claim) {
+        TransactionStep step = claim.step();
         return switch (step) {
             case Snapshot snapshot ->
-                who(took)
+                who(claim)
                         + switch (snapshot.source()) {
                             case ORACLE -> " took its snapshot";
                             case CLOCK ->
                                 " took its snapshot, with the timestamp "
                                         + SimTime.moment(Math.max(0, snapshot.time()))
-                                        + " from the clock of " + node(took);
-                            case PARTICIPANT -> " took a snapshot of " + node(took) + " alone";
+                                        + " from the clock of " + node(claim);
+                            case PARTICIPANT -> " took a snapshot of " + node(claim) + " alone";
                         };
             case Executed done ->
-                who(took) + " " + did(done.actions())
+                who(claim) + " " + actionWords(done.actions())
                         + (done.guard() == Guard.SHORT_LOCK
                                 ? ", and released the read lock at once"
                                 : "");
             case Compared test ->
-                who(took) + " needed a sum of at "
+                who(claim) + " needed a sum of at "
                         + (test.condition().least() ? "least " : "most ")
                         + test.condition().bound() + ", found " + test.sum()
                         + (test.condition().allows(test.sum())
                                 ? ", and went on"
                                 : ", and skipped the rest");
             case Slept sleep ->
-                who(took) + " began its own wait of " + SimTime.length(sleep.nanos());
+                who(claim) + " began its own wait of " + SimTime.length(sleep.nanos());
             case Waited wait ->
-                who(took) + " waited at " + node(took) + " for the lock on " + wait.target()
+                who(claim) + " waited at " + node(claim) + " for the lock on " + wait.target()
                         + (wait.held()
-                                ? ", which " + others(took) + " held"
-                                : ", for which " + others(took) + " had asked first");
-            case Victim _ -> node(took) + " found a deadlock, and aborted " + who(took);
-            case Aborted _ -> who(took) + " was aborted, since " + ground(took);
+                                ? ", which " + others(claim) + " held"
+                                : ", for which " + others(claim) + " had asked first");
+            case Victim _ -> node(claim) + " found a deadlock, and aborted " + who(claim);
+            case Aborted _ -> who(claim) + " was aborted, since " + ground(claim);
             case Committed commit ->
                 switch (commit.decision()) {
-                    case NOT_NEEDED -> who(took) + " committed";
-                    case LOG -> node(took) + " decided to commit " + who(took);
+                    case NOT_NEEDED -> who(claim) + " committed";
+                    case LOG -> node(claim) + " decided to commit " + who(claim);
                     case MEMORY ->
-                        node(took) + " decided to commit " + who(took)
+                        node(claim) + " decided to commit " + who(claim)
                                 + ", without logging the decision";
                     case MAJORITY ->
-                        node(took) + " learned that a majority had decided to commit " + who(took);
+                        node(claim) + " learned that a majority had decided to commit " + who(claim);
                 };
             case Prepared prepare ->
-                node(took) + ", the coordinator of " + who(took) + ", asked "
+                node(claim) + ", the coordinator of " + who(claim) + ", asked "
                         + NodeId.list(prepare.participants()) + " to prepare";
             case Voted vote ->
-                node(took) + " voted to commit " + who(took)
+                node(claim) + " voted to commit " + who(claim)
                         + (vote.logged() ? "" : ", without logging its vote");
             case Inquired asked ->
-                node(took) + " asked "
+                node(claim) + " asked "
                         + (asked.ofMajority() ? "the other nodes" : "the coordinator")
-                        + " for the decision on " + who(took);
+                        + " for the decision on " + who(claim);
             case CommitWait wait ->
-                node(took) + " held " + who(took) + " back for " + SimTime.length(wait.nanos())
+                node(claim) + " held " + who(claim) + " back for " + SimTime.length(wait.nanos())
                         + ", to let its timestamp pass (commit wait)";
             case Applied applied ->
-                node(took) + " applied the commit of " + who(took)
+                node(claim) + " applied the commit of " + who(claim)
                         + (applied.writes().isEmpty() ? "" : ": " + values(applied.writes()));
             case CommitIgnored _ ->
-                node(took) + " was told to commit " + who(took) + ", but had no record of it";
+                node(claim) + " was told to commit " + who(claim) + ", but had no record of it";
             case PresumedAbort answer ->
-                node(took) + " had no record of a decision on " + who(took) + ", and told "
+                node(claim) + " had no record of a decision on " + who(claim) + ", and told "
                         + answer.participant() + " to abort";
             case AbortChosen _ ->
-                node(took) + " learned that a majority had decided to abort " + who(took);
+                node(claim) + " learned that a majority had decided to abort " + who(claim);
             case Abandoned given ->
-                node(took) + " dropped " + who(took)
+                node(claim) + " dropped " + who(claim)
                         + ", since it had heard nothing about it from its coordinator "
                         + given.coordinator() + " for too long";
             case RolledBack _ ->
-                node(took) + " rolled " + who(took) + " back, and released its locks";
+                node(claim) + " rolled " + who(claim) + " back, and released its locks";
         };
     }
 
@@ -132,7 +132,7 @@ record JournalSentences(Notation say) {
         };
     }
 
-    private static String did(List<Action> actions) {
+    private static String actionWords(List<Action> actions) {
         Action first = actions.getFirst();
         if (first.kind() == Action.Kind.LOOKED) {
             return "searched for " + first.key() + " and found "
@@ -161,11 +161,11 @@ record JournalSentences(Notation say) {
                         : "'s write " + write.assignment().text());
     }
 
-    private static String others(TransactionStepClaim took) {
-        return took.others().isEmpty()
+    private static String others(TransactionStepClaim claim) {
+        return claim.others().isEmpty()
                 ? "another transaction"
-                : Enumerations.all(took.others().stream()
-                        .map(other -> other.equals(took.who())
+                : Enumerations.all(claim.others().stream()
+                        .map(other -> other.equals(claim.who())
                                 ? "an earlier attempt of " + other.name()
                                 : other.name())
                         .distinct()
@@ -177,7 +177,7 @@ record JournalSentences(Notation say) {
         return claim.who().name() + " (" + say.name(claim.operation().client()) + ")";
     }
 
-    String node(TransactionStepClaim took) {
-        return say.name(took.entry().node());
+    String node(TransactionStepClaim claim) {
+        return say.name(claim.entry().node());
     }
 }

@@ -68,7 +68,7 @@ public final class Narrator {
         };
     }
 
-    /** Whether the sentence of a claim has the number of an entry, which only a story explains. */
+    /** Whether the sentence of a claim names a log entry by its number, such as {@code 9@1}, a notation that only the full story explains. */
     boolean namesEntry(Claim claim) {
         notation.beginSentence();
         words(claim);
@@ -86,7 +86,7 @@ public final class Narrator {
      * Short wordings of a story's cause, the fullest first.
      *
      * @param blamed whether a fault of a type may be named
-     * @param withRules whether a node's rule may complete the mechanism
+     * @param withRules whether a wording may add the rule by which a node acted
      */
     public Stream<Cause> causes(Claims story, Predicate<FaultType> blamed, boolean withRules) {
         return new CauseSentences(this, story, blamed).wordings(withRules);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** The sentences for the behaviour of nodes of any protocol. */
+/** Turns each {@link NodeClaim} into a sentence, for the {@link Narrator}. {@code say} supplies the names of parties and operations. */
 record NodeSentences(Notation say) {
     String sentence(NodeClaim claim) {
         return switch (claim) {

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The sentences for each {@link OutageClaim}, without their full stops. */
+/** Turns each {@link OutageClaim} into a sentence without its full stop, for the {@link Narrator}. {@code say} supplies the names of parties. */
 record OutageSentences(Notation say) {
     private static final int PARTS_AT_MOST = 4;
 
@@ -50,7 +50,7 @@ record OutageSentences(Notation say) {
         return switch (claim) {
             case RollCall call -> rollCall(call);
             case OutageClaim.Outage outage -> outage(outage);
-            case OutageClaim.TimeSpent spent -> sum(spent);
+            case OutageClaim.TimeSpent spent -> timeSpent(spent);
             case OutageClaim.Outlasted wait -> {
                 Operation request = wait.operation();
                 yield "But " + say.withClient(request) + " of "
@@ -85,10 +85,10 @@ record OutageSentences(Notation say) {
                                 : "its own timeout")
                         + ", and became "
                         + Roles.told((Fact.Role) end.role().fact());
-            case OutageClaim.Elections all ->
-                "there were " + all.count() + " elections "
-                        + (all.shard().isEmpty() ? "" : "in " + all.shard() + " ") + "within "
-                        + SimTime.length(all.atNanos() - all.fromNanos());
+            case OutageClaim.Elections elections ->
+                "there were " + elections.count() + " elections "
+                        + (elections.shard().isEmpty() ? "" : "in " + elections.shard() + " ") + "within "
+                        + SimTime.length(elections.atNanos() - elections.fromNanos());
         };
     }
 
@@ -106,19 +106,19 @@ record OutageSentences(Notation say) {
             return say.withClient(slow) + " took " + SimTime.length(slow.latencyNanos());
         }
 
-        boolean all = outage.kind() == Outage.Kind.ALL;
+        boolean allRequests = outage.kind() == Outage.Kind.ALL;
         String onTime = outage.late() && slow == null ? " on time" : "";
         String shard = outage.shard().isEmpty()
                 ? ""
                 : (outage.refused() ? " by " : " from ") + outage.shard();
         String name = say.name(outage.client());
         return (outage.refused()
-                        ? (all
+                        ? (allRequests
                                         ? name + " was"
                                         : "the " + outage.kind().plural() + " of " + name + " were")
                                 + " not served" + onTime + shard
                         : name + " got no answer" + onTime + shard
-                                + (all ? "" : " to its " + outage.kind().plural()))
+                                + (allRequests ? "" : " to its " + outage.kind().plural()))
                 + (outage.replicas().isEmpty()
                         ? ""
                         : " on the keys of " + say.names(outage.replicas()))
@@ -126,7 +126,7 @@ record OutageSentences(Notation say) {
     }
 
     /** The sentence for a critical path. Parts under a twentieth of the whole are summed up. */
-    private String sum(OutageClaim.TimeSpent spent) {
+    private String timeSpent(OutageClaim.TimeSpent spent) {
         long nanos = spent.operation().latencyNanos();
         List<Part> shown = spent.parts().stream()
                 .filter(part ->
@@ -162,13 +162,13 @@ record OutageSentences(Notation say) {
     private String rollCall(RollCall call) {
         String caller = say.name(call.caller());
         if (call.what().isEmpty()) {
-            boolean asked = call.peers().getFirst().message().message() instanceof Request;
+            boolean byClient = call.peers().getFirst().message().message() instanceof Request;
             // A client asks one node after the other, and a redirect comes before the answer.
             List<Peer> peers = call.peers().stream()
                     .sorted(Comparator.comparingLong(
-                            peer -> asked ? peer.message().atNanos() : 0))
+                            peer -> byClient ? peer.message().atNanos() : 0))
                     .toList();
-            return caller + (asked ? " asked " : " sent messages to ")
+            return caller + (byClient ? " asked " : " sent messages to ")
                     + say.names(peers.stream().map(Peer::node).toList()) + ": "
                     + fates(call, peers.stream(), "; ");
         }
@@ -182,7 +182,7 @@ record OutageSentences(Notation say) {
     }
 
     /** What became of the messages to some peers. Peers with the same fate are named together. */
-    private String fates(RollCall call, Stream<Peer> peers, String between) {
+    private String fates(RollCall call, Stream<Peer> peers, String separator) {
         Map<String, List<Peer>> alike = new LinkedHashMap<>();
         peers.forEach(
                 peer -> alike.computeIfAbsent(fate(peer, "", false, call), _ -> new ArrayList<>())
@@ -193,7 +193,7 @@ record OutageSentences(Notation say) {
                         say.names(same.stream().map(Peer::node).toList()),
                         same.size() > 1,
                         call))
-                .collect(Collectors.joining(between));
+                .collect(Collectors.joining(separator));
     }
 
     private String fate(Peer peer, String who, boolean many, RollCall call) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The sentences about where messages ended, and what nodes waited for. */
+/** Turns each {@link Path} claim into a sentence: what became of messages, and what nodes refused or waited for. {@code say} supplies the names. */
 record PathSentences(Notation say) {
     String sentence(Path path) {
         String until = SimTime.moment(path.untilNanos()).equals(SimTime.moment(path.atNanos()))
@@ -59,18 +59,18 @@ record PathSentences(Notation say) {
         };
     }
 
-    /** The words after the number of some messages. Mutual messages are told without their directions. */
+    /** The words that follow the count: "requests from c1 to n1 were lost". {@code mutual} means that senders and receivers are the same parties. */
     private String messages(Path.Messages messages, boolean mutual) {
-        boolean among = mutual
+        boolean undirected = mutual
                 && messages.by().size() > 1
                 && messages.end() != Path.End.RECEIVER_DOWN
                 && messages.end() != Path.End.RECEIVER_PAUSED;
-        List<NodeId> from = among ? Tally.union(messages.by(), messages.to()) : messages.by();
-        String route = (!among
+        List<NodeId> from = undirected ? Tally.union(messages.by(), messages.to()) : messages.by();
+        String route = (!undirected
                         ? " from "
                         : Notation.count(from) == 2 ? " in both directions between " : " among ")
                 + say.names(from);
-        String to = among ? "" : " to " + say.names(messages.to());
+        String to = undirected ? "" : " to " + say.names(messages.to());
         String noun = switch (messages.purpose()) {
             case REQUEST -> "request";
             case ANSWER -> "answer";

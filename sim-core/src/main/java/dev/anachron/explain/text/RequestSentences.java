@@ -7,7 +7,7 @@ import dev.anachron.base.Value;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.history.Operation;
 
-/** The sentences about retries, and about the answers that a client counted. */
+/** Turns the claims about one request, such as its retries and the answers that its client counted, into sentences. {@code say} supplies names. */
 record RequestSentences(Notation say) {
 
     String sentence(ReplicationClaim.OfRequest claim) {

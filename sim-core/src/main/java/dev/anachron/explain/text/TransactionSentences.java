@@ -46,15 +46,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The sentences for each {@link TransactionClaim}. */
+/** Turns each {@link TransactionClaim} into a sentence, for the {@link Narrator}. {@link JournalSentences} words the single steps. */
 final class TransactionSentences {
 
     private final Notation say;
-    private final JournalSentences steps;
+    private final JournalSentences journal;
 
     TransactionSentences(Notation say) {
         this.say = say;
-        this.steps = new JournalSentences(say);
+        this.journal = new JournalSentences(say);
     }
 
     String sentence(TransactionClaim claim) {
@@ -63,12 +63,12 @@ final class TransactionSentences {
 
     private String clause(TransactionClaim claim) {
         return switch (claim) {
-            case TransactionStepClaim took -> steps.sentence(took);
+            case TransactionStepClaim took -> journal.sentence(took);
             case Reported step ->
-                steps.who(step) + " "
+                journal.who(step) + " "
                         + ((Fact.Progress) step.noted().fact()).what().text();
             case Retried retry ->
-                steps.who(retry) + " began again, after " + Counts.of(retry.aborts(), "abort")
+                journal.who(retry) + " began again, after " + Counts.of(retry.aborts(), "abort")
                         + (retry.afterOthers()
                                 ? ". Other transactions had committed meanwhile"
                                 : "");
@@ -82,21 +82,21 @@ final class TransactionSentences {
             case NoSerialOrder order ->
                 "the results fit " + noOrder(order) + textbookName(order.cycle()) + ": "
                         + dependencies(order);
-            case Missed missed -> Notation.capitalised(rule(missed));
+            case Missed missed -> Notation.capitalised(whyMissed(missed));
             case SkewedSnapshot skew ->
                 skew.snapshot().who().name() + " took its snapshot after "
                         + skew.commit().who().name() + "'s commit, but " + clocks(skew);
             case SplitSnapshot split ->
                 split.first().who().name() + " had no common snapshot: "
-                        + steps.node(split.second())
+                        + journal.node(split.second())
                         + " took its part "
                         + SimTime.length(
                                 split.second().atNanos() - split.first().atNanos())
-                        + " later than " + steps.node(split.first());
+                        + " later than " + journal.node(split.first());
             case Unchecked passed ->
                 passed.commit().who().name() + " could commit, since " + validation(passed);
             case DirtyRead dirty ->
-                steps.who(dirty.read()) + " read " + JournalSentences.write(dirty.write())
+                journal.who(dirty.read()) + " read " + JournalSentences.write(dirty.write())
                         + (dirty.replaced()
                                 ? ", which " + dirty.write().who().name()
                                         + " changed again before its commit"
@@ -108,7 +108,7 @@ final class TransactionSentences {
                         + forgetting(lost);
             case CommittedTwice twice ->
                 twice.first().who().name() + " was committed twice: "
-                        + steps.node(twice.second())
+                        + journal.node(twice.second())
                         + (LostCommitStory.isLogged(twice.first().entry())
                                         || !twice.first()
                                                 .entry()
@@ -133,7 +133,7 @@ final class TransactionSentences {
                         + (blocked.attempts() > 1
                                 ? ", over " + blocked.attempts() + " attempts,"
                                 : "")
-                        + " by the locks of " + steps.who(blocked.holder()) + ": "
+                        + " by the locks of " + journal.who(blocked.holder()) + ": "
                         + obstacle(blocked);
             case OwnWait own ->
                 say.name(own.sleep().operation().client()) + " waited "
@@ -200,8 +200,8 @@ final class TransactionSentences {
         return String.join(", ", all.subList(0, all.size() - 1)) + ", and " + all.getLast();
     }
 
-    /** Why a read did not see or keep out a write. */
-    private static String rule(Missed missed) {
+    /** Why a read missed a write: it used an older snapshot, or its isolation level took no lasting lock. */
+    private static String whyMissed(Missed missed) {
         String reader = missed.read().who().name();
         String writer = missed.write().who().name();
         String key = TransactionCycle.key(missed.write().entry());
@@ -237,18 +237,18 @@ final class TransactionSentences {
     private String clocks(SkewedSnapshot skew) {
         List<String> errors = new ArrayList<>();
         if (skew.behindNanos() > 0) {
-            errors.add(steps.node(skew.snapshot()) + " stamped the snapshot by a clock that was "
+            errors.add(journal.node(skew.snapshot()) + " stamped the snapshot by a clock that was "
                     + SimTime.length(skew.behindNanos()) + " behind");
         }
         if (skew.aheadNanos() > 0) {
-            errors.add(steps.node(skew.commit()) + " stamped the commit by a clock that was "
+            errors.add(journal.node(skew.commit()) + " stamped the commit by a clock that was "
                     + SimTime.length(skew.aheadNanos()) + " ahead");
         }
         if (errors.size() == 2) {
-            errors = List.of("the clock of " + steps.node(skew.snapshot())
+            errors = List.of("the clock of " + journal.node(skew.snapshot())
                     + ", which stamped the snapshot, was "
                     + SimTime.length(skew.behindNanos() + skew.aheadNanos()) + " behind that of "
-                    + steps.node(skew.commit()));
+                    + journal.node(skew.commit()));
         }
         return (errors.isEmpty() ? "the timestamps came from uncertain clocks" : errors.getFirst())
                 + (skew.waited()
@@ -268,7 +268,7 @@ final class TransactionSentences {
 
     private String forgetting(Forgotten lost) {
         JournalEntry entry = lost.step().entry();
-        String node = steps.node(lost.step());
+        String node = journal.node(lost.step());
         String what = entry.is(Voted.class)
                 ? "its vote"
                 : entry.is(Applied.class) ? "the commit" : "its decision to commit";
@@ -321,14 +321,14 @@ final class TransactionSentences {
                 : stop.change() == ProcessChanged.Change.PAUSED ? " was paused" : " had crashed";
         return switch (step) {
             case Voted _ ->
-                "in two-phase commit " + steps.node(blocked.holder()) + " had voted for "
+                "in two-phase commit " + journal.node(blocked.holder()) + " had voted for "
                         + holder
                         + " and could not unlock without the decision"
                         + (stop == null
                                 ? ""
                                 : ", but the coordinator " + say.name(stop.node()) + state);
             case Abandoned given ->
-                steps.node(blocked.holder()) + " kept them while it heard nothing more about "
+                journal.node(blocked.holder()) + " kept them while it heard nothing more about "
                         + holder + " from the coordinator " + given.coordinator()
                         + (stop == null ? "" : ", which" + state);
             case Slept sleep ->

@@ -12,7 +12,7 @@ import dev.anachron.spi.Fact;
 
 import java.util.List;
 
-/** The sentences about versions and quorums. */
+/** Turns the claims about version numbers, timestamps and quorums into sentences. {@code say} supplies the names of parties and writes. */
 record VersionSentences(Notation say) {
     /** Moments are rounded to milliseconds, so a difference of one shows nothing. */
     private static final long VISIBLE_DELAY_NANOS = 2 * SimTime.MILLI;
@@ -27,11 +27,11 @@ record VersionSentences(Notation say) {
                 say.name(kept.node()) + " got " + write(kept.last()) + " after "
                         + write(kept.first()) + ", and kept the one that came last.";
             case ReplicationClaim.Confirmed confirmed -> confirmed(confirmed);
-            case ReplicationClaim.Overlap sets -> {
-                List<NodeId> read = HeldVersion.nodes(sets.read().replicas());
+            case ReplicationClaim.Overlap overlap -> {
+                List<NodeId> read = HeldVersion.nodes(overlap.read().replicas());
                 List<NodeId> both =
-                        read.stream().filter(sets.write().replicas()::contains).toList();
-                yield "The write quorum (" + say.names(sets.write().replicas())
+                        read.stream().filter(overlap.write().replicas()::contains).toList();
+                yield "The write quorum (" + say.names(overlap.write().replicas())
                         + ") and the read quorum (" + say.names(read)
                         + (both.isEmpty()
                                 ? ") did not overlap."
@@ -81,7 +81,7 @@ record VersionSentences(Notation say) {
                         : " by its clock" + reading(stamp) + ".");
     }
 
-    /** How wrong a clock was, and how long before the step it was read. Without that delay, a timestamp that is earlier than its step would suggest a slow clock. */
+    /** The clause that says how wrong the clock was and, if it was read noticeably before the step, how long before. */
     private static String reading(Stamp stamp) {
         long delayNanos = stamp.atNanos() - stamp.readNanos();
         String error = stamp.errorNanos() == 0 ? "" : ", which was " + stamp.error();
@@ -91,7 +91,7 @@ record VersionSentences(Notation say) {
                         + SimTime.length(delayNanos) + " earlier";
     }
 
-    /** The end of a sentence about a timestamp above its slow clock. Timestamps are not negative, but a slow clock can be early in a run. */
+    /** The end of a sentence about a timestamp that is later than its slow clock showed. Early in a run, such a clock may show a negative time. */
     private static String slowClock(Stamp stamp) {
         String clock = "its clock, which was " + stamp.error() + ", showed ";
         return stamp.version().position() * stamp.unitNanos() < SimTime.MILLI
@@ -119,12 +119,12 @@ record VersionSentences(Notation say) {
     }
 
     private String confirmed(ReplicationClaim.Confirmed confirmed) {
-        String begin = say.name(confirmed.node()) + " acknowledged "
+        String opening = say.name(confirmed.node()) + " acknowledged "
                 + CommandWords.named(confirmed.write().command());
         String hints = confirmed.hints().isEmpty()
                 ? "."
                 : "; " + say.names(confirmed.hints()) + " kept it only as a hint for another node.";
-        return begin
+        return opening
                 + (confirmed.replicas().equals(List.of(confirmed.node()))
                         ? " before any other node had confirmed it"
                         : " when " + say.names(confirmed.replicas()) + " had confirmed it")
@@ -133,7 +133,7 @@ record VersionSentences(Notation say) {
 
     private String heard(ReplicationClaim.Heard heard) {
         List<NodeId> asked = HeldVersion.nodes(heard.replicas());
-        List<NodeId> with = HeldVersion.currentNodes(heard.replicas());
+        List<NodeId> upToDate = HeldVersion.currentNodes(heard.replicas());
         String node = say.name(heard.node());
         String change = say.change(heard.change());
         boolean newer = heard.replicas().stream()
@@ -145,12 +145,12 @@ record VersionSentences(Notation say) {
                     + (asked.contains(heard.node())
                             ? " looked only at its own copy"
                             : " had the answer of " + say.names(asked))
-                    + (with.isEmpty() ? ", which did not have " : ", which had ")
+                    + (upToDate.isEmpty() ? ", which did not have " : ", which had ")
                     + end;
         }
         return node + " had the answers of " + say.names(asked) + ": "
-                + (!with.isEmpty()
-                        ? say.names(with)
+                + (!upToDate.isEmpty()
+                        ? say.names(upToDate)
                         : asked.size() == 2 ? "neither" : "none of them")
                 + " had " + end;
     }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The story of an abort: the deadlock, conflict or timeout behind it, and the retry. */
+/** Adds to a story why a transaction was aborted (a deadlock, a conflict, a timeout or missing votes), and how its retry ended. */
 final class AbortStory {
     private final TransactionSteps steps;
     private final LockWaits locks;
@@ -34,7 +34,7 @@ final class AbortStory {
         this.locks = new LockWaits(steps.index, steps.run);
     }
 
-    /** Tells the first abort with the commonest ground; false if there is none. */
+    /** Tells the first of the aborts with the most common reason; returns false if there was no abort. */
     boolean tellCommonest() {
         List<JournalEntry> aborts = steps.run.trace().journal().stream()
                 .filter(entry -> entry.is(Aborted.class) && ground(entry) != Ground.GIVEN_UP)
@@ -111,7 +111,7 @@ final class AbortStory {
                 .flatMap(TransactionAttempt::statements));
     }
 
-    /** Tells of votes that were given but did not arrive in time, if votes took half of a wait; false if not. */
+    /** Tells of votes that were cast but did not arrive in time, if waiting for votes took half of {@code waitedNanos}; returns whether it did. */
     boolean tellMissingVotes(List<TransactionAttempt> attempts, long waitedNanos) {
         List<JournalEntry> aborts = attempts.stream()
                 .filter(attempt -> attempt.first(Prepared.class).isPresent())
@@ -121,10 +121,10 @@ final class AbortStory {
                 .sorted(Comparator.comparingInt(JournalEntry::index))
                 .dropWhile(abort -> !missedVotes(abort))
                 .toList();
-        long nanos = aborts.stream()
+        long votingNanos = aborts.stream()
                 .mapToLong(abort -> abort.atNanos() - prepare(abort).atNanos())
                 .sum();
-        if (aborts.isEmpty() || 2 * nanos < waitedNanos) {
+        if (aborts.isEmpty() || 2 * votingNanos < waitedNanos) {
             return false;
         }
         JournalEntry first = aborts.getFirst();

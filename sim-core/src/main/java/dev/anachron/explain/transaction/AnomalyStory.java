@@ -31,7 +31,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The story of an isolation anomaly: the statements that met, and the rule that let them. */
+/**
+ * Builds the story of an isolation anomaly from the journal of transactions. It looks for a lost
+ * commit, a dirty read or a cycle of dependencies, and tells the statements involved and the rule
+ * of the isolation level that allowed them.
+ */
 final class AnomalyStory {
     private static final int CANDIDATES_AT_MOST = 24;
 
@@ -49,40 +53,40 @@ final class AnomalyStory {
                 .flatMap(index::attempts)
                 .filter(TransactionAttempt::committed)
                 .toList();
-        List<TransactionAttempt> near = withNeighbours(involved);
+        List<TransactionAttempt> withNeighbours = withNeighbours(involved);
         LostCommitStory losses = new LostCommitStory(steps);
         boolean explained = losses.tell(involved, involved)
                 || tellDirtyRead(involved)
                 || tellCycle(TransactionCycle.inOrder(involved))
-                || losses.tell(near, involved)
-                || tellCycle(TransactionCycle.shortest(involved, near))
-                || tellCycle(TransactionCycle.shortest(near, withNeighbours(near)));
+                || losses.tell(withNeighbours, involved)
+                || tellCycle(TransactionCycle.shortest(involved, withNeighbours))
+                || tellCycle(TransactionCycle.shortest(withNeighbours, withNeighbours(withNeighbours)));
         if (!explained) {
             involved.forEach(attempt -> attempt.all(Executed.class).forEach(steps::tell));
             involved.forEach(attempt -> attempt.commit().ifPresent(steps::tell));
         }
     }
 
-    /** These attempts, with the writers of what they read, and of the versions beside their own. */
+    /** These attempts, plus those that wrote what they read, or wrote a version next to one that they read or wrote. */
     private List<TransactionAttempt> withNeighbours(List<TransactionAttempt> attempts) {
         List<Action> actions = attempts.stream()
                 .flatMap(attempt -> attempt.entries.stream())
                 .flatMap(entry -> entry.actions().stream())
                 .toList();
-        Set<List<Object>> beside = new LinkedHashSet<>();
+        Set<List<Object>> adjacentVersions = new LinkedHashSet<>();
         for (TransactionAttempt attempt : attempts) {
             attempt.writtenKeys().forEach(key -> {
-                beside.add(List.of(key, attempt.version(key) - 1));
-                beside.add(List.of(key, attempt.version(key) + 1));
+                adjacentVersions.add(List.of(key, attempt.version(key) - 1));
+                adjacentVersions.add(List.of(key, attempt.version(key) + 1));
             });
         }
         actions.stream()
                 .filter(read -> !read.kind().writes())
-                .forEach(read -> beside.add(List.of(read.key(), read.version() + 1)));
+                .forEach(read -> adjacentVersions.add(List.of(read.key(), read.version() + 1)));
         Stream<TransactionAttempt> next = steps.run.trace().journal().stream()
                 .filter(entry -> entry.step() instanceof Applied applied
                         && applied.writes().stream()
-                                .anyMatch(write -> beside.contains(
+                                .anyMatch(write -> adjacentVersions.contains(
                                         List.<Object>of(write.key(), write.version()))))
                 .map(index::attempt);
         return Stream.of(
@@ -194,7 +198,7 @@ final class AnomalyStory {
                 .filter(wait -> index.others(wait).allMatch(members::contains)));
     }
 
-    /** Whether the read's own rule explains the miss. It is no news that a transaction misses writes after its end. */
+    /** Whether the reader's isolation level explains why it missed the write. A write after the reader's commit needs no explanation. */
     private boolean isUnprotected(Edge miss) {
         boolean beforeCommit = miss.from().isBefore(commit(miss.to()));
         return miss.to().isBefore(commit(miss.from()))
@@ -234,33 +238,33 @@ final class AnomalyStory {
         if (isSkewed(miss)) {
             tellClocks(snapshot.orElseThrow(), commit);
         } else if (snapshot.isPresent() && !tellSplit(cycle) && snapshot.get().isBefore(commit)) {
-            JournalEntry own = commit(miss.from());
-            if (commit.isBefore(own)
-                    && own.step() instanceof Committed done
+            JournalEntry readerCommit = commit(miss.from());
+            if (commit.isBefore(readerCommit)
+                    && readerCommit.step() instanceof Committed done
                     && done.validation() != Validation.READS_AND_WRITES) {
-                steps.conclude(at -> new Unchecked(at, steps.took(own)));
+                steps.conclude(at -> new Unchecked(at, steps.took(readerCommit)));
             }
         }
     }
 
-    /** Tells if one part of a snapshot lacked a commit that was old enough for another part; returns whether it did. */
+    /** Tells if a transaction read from two nodes whose snapshots disagreed about one commit; returns whether it did. */
     private boolean tellSplit(List<Edge> cycle) {
         for (int i = 0; i < cycle.size(); i++) {
-            Edge in = cycle.get(i);
-            Edge out = cycle.get((i + 1) % cycle.size());
-            if (in.kind() == Dependency.Kind.EARLIER
-                    || in.kind() == Dependency.Kind.MISSED
-                    || out.kind() != Dependency.Kind.MISSED) {
+            Edge incoming = cycle.get(i);
+            Edge outgoing = cycle.get((i + 1) % cycle.size());
+            if (incoming.kind() == Dependency.Kind.EARLIER
+                    || incoming.kind() == Dependency.Kind.MISSED
+                    || outgoing.kind() != Dependency.Kind.MISSED) {
                 continue;
             }
-            List<JournalEntry> parts = Stream.of(in.to(), out.from())
+            List<JournalEntry> parts = Stream.of(incoming.to(), outgoing.from())
                     .flatMap(read -> snapshot(read).stream())
                     .distinct()
                     .sorted(Comparator.comparingInt(JournalEntry::index))
                     .toList();
             if (parts.size() == 2
                     && !TransactionCycle.isOlder(
-                            snapshot(in.to()).orElseThrow(), commit(out.to()))) {
+                            snapshot(incoming.to()).orElseThrow(), commit(outgoing.to()))) {
                 parts.forEach(steps::tell);
                 steps.conclude(at ->
                         new SplitSnapshot(at, steps.took(parts.get(0)), steps.took(parts.get(1))));
@@ -292,8 +296,8 @@ final class AnomalyStory {
         return index.attempt(statement).snapshot(statement);
     }
 
-    private JournalEntry commit(JournalEntry any) {
-        return index.attempt(any).commit().orElseThrow();
+    private JournalEntry commit(JournalEntry step) {
+        return index.attempt(step).commit().orElseThrow();
     }
 
     private static Guard guard(JournalEntry statement) {

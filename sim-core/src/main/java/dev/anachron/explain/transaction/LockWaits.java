@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** When waits for locks ended, and which of them formed a deadlock. */
+/** Answers questions about the lock waits in a journal: when a wait ended, who took and released the lock, and which waits formed a deadlock. */
 record LockWaits(TransactionIndex index, Dossier run) {
     /** The step that ended a wait; empty if a crash or the end of the run did. */
     Optional<JournalEntry> end(JournalEntry wait) {
@@ -85,14 +85,14 @@ record LockWaits(TransactionIndex index, Dossier run) {
     private List<JournalEntry> cycle(TransactionAttempt start, JournalEntry end) {
         List<List<JournalEntry>> paths = new ArrayList<>();
         Set<TransactionAttempt> reached = new LinkedHashSet<>();
-        open(start, end).forEach(wait -> paths.add(List.of(wait)));
+        pendingWaits(start, end).forEach(wait -> paths.add(List.of(wait)));
         for (int i = 0; i < paths.size(); i++) {
             List<JournalEntry> path = paths.get(i);
             for (TransactionAttempt next : index.others(path.getLast()).toList()) {
                 if (next.equals(start)) {
                     return path;
                 } else if (reached.add(next)) {
-                    open(next, end)
+                    pendingWaits(next, end)
                             .forEach(wait -> paths.add(Stream.concat(path.stream(), Stream.of(wait))
                                     .toList()));
                 }
@@ -101,7 +101,7 @@ record LockWaits(TransactionIndex index, Dossier run) {
         return List.of();
     }
 
-    private Stream<JournalEntry> open(TransactionAttempt attempt, JournalEntry moment) {
+    private Stream<JournalEntry> pendingWaits(TransactionAttempt attempt, JournalEntry moment) {
         return attempt.all(Waited.class)
                 .filter(wait -> wait.isBefore(moment)
                         && endNanos(wait) >= moment.atNanos()

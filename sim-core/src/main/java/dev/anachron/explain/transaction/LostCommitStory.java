@@ -27,10 +27,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The story of a commit that a node forgot, so that it took effect in part, not at all, or twice. */
+/** Adds to a story how a node forgot a vote, a decision or a commit, so that a transaction took effect in part, not at all, or twice. */
 public record LostCommitStory(TransactionSteps steps) {
     /**
-     * Tells the first such commit; false if there is none.
+     * Tells of the first suspect whose commit was lost or repeated; returns false if there is none.
      *
      * @param witnesses the attempts whose statements may show the damage
      */
@@ -61,7 +61,7 @@ public record LostCommitStory(TransactionSteps steps) {
 
     private boolean tellLoss(TransactionAttempt attempt) {
         JournalEntry write = attempt.writes().filter(this::isGone).findFirst().orElse(null);
-        JournalEntry step = write == null ? null : forgotten(attempt, write).orElse(null);
+        JournalEntry step = write == null ? null : forgottenStep(attempt, write).orElse(null);
         if (write == null || step == null) {
             return false;
         }
@@ -73,12 +73,12 @@ public record LostCommitStory(TransactionSteps steps) {
         }
         steps.offer(attempt.writes());
         steps.offer(attempt.all(Applied.class));
-        Optional<Span<ProcessChanged>> losing = bufferLoss(step).filter(_ -> isLogged(step));
-        losing.or(() -> crashesAfter(step).findFirst())
+        Optional<Span<ProcessChanged>> bufferCrash = bufferLoss(step).filter(_ -> isLogged(step));
+        bufferCrash.or(() -> crashesAfter(step).findFirst())
                 .ifPresent(crash -> steps.lastsUntil(
                         crash.ended() == null ? crash.fromNanos() : crash.toNanos()));
 
-        boolean unflushed = losing.isPresent()
+        boolean unflushed = bufferCrash.isPresent()
                 && !steps.run.trace().shards().divided()
                 && steps.story.faults().areDisksSound();
         steps.conclude(at -> new Forgotten(
@@ -86,14 +86,14 @@ public record LostCommitStory(TransactionSteps steps) {
                 steps.took(write),
                 steps.took(step),
                 unflushed,
-                losing.filter(crash -> steps.story.faults().isPowerCut(crash.began()))
+                bufferCrash.filter(crash -> steps.story.faults().isPowerCut(crash.began()))
                         .isPresent(),
                 isPartial(attempt)));
         return true;
     }
 
-    /** The last step of the commit that should have kept the write. */
-    private Optional<JournalEntry> forgotten(TransactionAttempt attempt, JournalEntry write) {
+    /** The step whose loss explains a missing write: its application, the vote or the decision; empty if the journal does not show which. */
+    private Optional<JournalEntry> forgottenStep(TransactionAttempt attempt, JournalEntry write) {
         Optional<JournalEntry> applied = attempt.all(Applied.class)
                 .filter(entry -> ((Applied) entry.step())
                         .writes().stream()
@@ -107,13 +107,13 @@ public record LostCommitStory(TransactionSteps steps) {
         if (applied.isPresent() || attempt.first(RolledBack.class).isPresent()) {
             return applied.or(() -> decision);
         }
-        List<JournalEntry> possible = Stream.concat(vote.stream(), decision.stream())
+        List<JournalEntry> losable = Stream.concat(vote.stream(), decision.stream())
                 .filter(entry -> !isLogged(entry) || bufferLoss(entry).isPresent())
                 .toList();
         return attempt.first(CommitIgnored.class).isPresent()
                         && attempt.first(PresumedAbort.class).isEmpty()
                 ? vote
-                : possible.size() == 1 ? Optional.of(possible.getFirst()) : Optional.empty();
+                : losable.size() == 1 ? Optional.of(losable.getFirst()) : Optional.empty();
     }
 
     private Stream<Span<ProcessChanged>> crashesAfter(JournalEntry step) {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The steps of one attempt at a transaction, in order. An attempt is equal only to itself. */
+/** The journal entries of one attempt at a transaction, in order, with queries for its writes, commit and abort. Attempts are compared by identity. */
 final class TransactionAttempt {
     final Operation operation;
     final List<JournalEntry> entries = new ArrayList<>();

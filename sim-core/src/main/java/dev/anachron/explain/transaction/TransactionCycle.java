@@ -31,14 +31,14 @@ public final class TransactionCycle {
             return List.of();
         }
         // The cycle begins with its earliest step, so that all its verdicts have the same story.
-        int first = edges.indexOf(edges.stream()
+        int earliest = edges.indexOf(edges.stream()
                 .min(Comparator.comparingInt(edge -> edge.from().index()))
                 .orElseThrow());
-        return Stream.concat(edges.stream().skip(first), edges.stream().limit(first))
+        return Stream.concat(edges.stream().skip(earliest), edges.stream().limit(earliest))
                 .toList();
     }
 
-    /** The shortest cycle through one of the first transactions, best without real time; empty if there is none. */
+    /** The shortest cycle among some transactions that includes one of {@code through}; empty if none. Cycles without a real-time edge are preferred. */
     static List<Edge> shortest(List<TransactionAttempt> through, List<TransactionAttempt> among) {
         return through.stream()
                 .map(start -> shortestThrough(start, among))
@@ -97,7 +97,7 @@ public final class TransactionCycle {
                         .map(later -> new Edge(Dependency.Kind.OVERWRITTEN, write, later)));
     }
 
-    /** The dependency of a read on a write that it missed. A read of an object that the reader also writes is preferred: it is the read of a lost update. */
+    /** The edge from a read to a write that it missed. It prefers the read of an object that the reader also writes, as in a lost update. */
     static Optional<Edge> missed(TransactionAttempt reader, TransactionAttempt writer) {
         return lastWrites(writer)
                 .flatMap(write -> reader.all(Executed.class)
@@ -129,8 +129,8 @@ public final class TransactionCycle {
                             .equals(writer.lastWrite(key).orElseThrow().node());
         }
         Action read = statement.read(key).orElseThrow();
-        boolean own = read.version() == 0 && !read.writer().isEmpty();
-        return !own && read.version() < writer.version(key);
+        boolean readsOwnWrite = read.version() == 0 && !read.writer().isEmpty();
+        return !readsOwnWrite && read.version() < writer.version(key);
     }
 
     private static Optional<Edge> earlier(TransactionAttempt first, TransactionAttempt second) {

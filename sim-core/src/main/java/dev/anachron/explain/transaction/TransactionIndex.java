@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The journal of a run, by attempt. */
+/** Groups the journal entries of a run into attempts, and finds an attempt by its entry, its operation, or a value that it wrote. */
 final class TransactionIndex {
     private static final Question<TransactionIndex> QUESTION = TransactionIndex::new;
 
     private final Map<AttemptId, TransactionAttempt> byId = new LinkedHashMap<>();
     private final Map<String, TransactionAttempt> byWriter = new LinkedHashMap<>();
     private final Map<Integer, List<TransactionAttempt>> byOperation = new LinkedHashMap<>();
-    private final long fullNanos;
+    private final long completeUntilNanos;
 
     private TransactionIndex(Dossier run) {
         Map<String, Operation> operations = TransactionNames.of(run.history());
@@ -40,7 +40,7 @@ final class TransactionIndex {
         all().forEach(attempt -> byOperation
                 .computeIfAbsent(attempt.operation.id(), _ -> new ArrayList<>())
                 .add(attempt));
-        fullNanos = journal.size() < JournalEntry.AT_MOST
+        completeUntilNanos = journal.size() < JournalEntry.AT_MOST
                 ? SimTime.NEVER
                 : journal.getLast().atNanos() - 1;
     }
@@ -49,9 +49,9 @@ final class TransactionIndex {
         return run.answer(QUESTION);
     }
 
-    /** Whether the journal has all steps up to this moment. */
+    /** Whether the journal has all steps up to this moment. A journal has a size limit, and drops later steps. */
     boolean covers(long untilNanos) {
-        return untilNanos <= fullNanos;
+        return untilNanos <= completeUntilNanos;
     }
 
     Stream<TransactionAttempt> all() {

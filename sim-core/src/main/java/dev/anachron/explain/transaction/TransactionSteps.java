@@ -36,16 +36,20 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects the steps of a story about transactions. Steps that only complete the picture are told if there is room. */
+/**
+ * Collects a story about transactions. Callers {@link #tell} the journal entries that it needs and
+ * {@link #offer} optional ones, which are included while the story is short. {@link #end} adds
+ * retries, lost messages and conclusions, and returns the claims.
+ */
 final class TransactionSteps {
     /** Offered steps are told only while the story has at most this many. */
-    private static final int ROOM = 13;
+    private static final int STEPS_AT_MOST = 13;
 
     final Dossier run;
     final TransactionIndex index;
     final StoryBuilder story;
-    private final SortedMap<Integer, JournalEntry> told = new TreeMap<>();
-    private final List<List<JournalEntry>> optional = new ArrayList<>();
+    private final SortedMap<Integer, JournalEntry> selected = new TreeMap<>();
+    private final List<List<JournalEntry>> offers = new ArrayList<>();
     private final Set<Operation> retried = new LinkedHashSet<>();
     private final List<LongFunction<Claim>> conclusions = new ArrayList<>();
     private long untilNanos;
@@ -57,12 +61,12 @@ final class TransactionSteps {
     }
 
     void tell(JournalEntry entry) {
-        told.put(entry.index(), entry);
+        selected.put(entry.index(), entry);
     }
 
-    /** Tells all of these steps or none. Earlier offers go first. */
+    /** Offers optional steps. They are included together or not at all, and earlier offers are considered first. */
     void offer(Stream<JournalEntry> entries) {
-        optional.add(entries.toList());
+        offers.add(entries.toList());
     }
 
     /** Offers the steps in which some attempts read or wrote one of these objects. */
@@ -100,6 +104,7 @@ final class TransactionSteps {
         return shards.divided() ? shards.of(node) : node;
     }
 
+    /** The claim for one journal entry. */
     TransactionStepClaim took(JournalEntry entry) {
         return new TransactionStepClaim(
                 named(index.attempt(entry).operation),
@@ -113,19 +118,19 @@ final class TransactionSteps {
 
     /** The story; empty if no step was told. */
     List<Claim> end() {
-        for (List<JournalEntry> more : optional) {
+        for (List<JournalEntry> more : offers) {
             long untold = more.stream()
-                    .filter(entry -> !told.containsKey(entry.index()))
+                    .filter(entry -> !selected.containsKey(entry.index()))
                     .count();
-            if (told.size() + untold <= ROOM) {
+            if (selected.size() + untold <= STEPS_AT_MOST) {
                 more.forEach(this::tell);
             }
         }
-        if (told.isEmpty()) {
+        if (selected.isEmpty()) {
             return List.of();
         }
         List<TransactionStepClaim> steps =
-                told.values().stream().map(this::took).toList();
+                selected.values().stream().map(this::took).toList();
         retried.forEach(this::addRetry);
         steps.forEach(story::add);
         if (!run.timeline().faults().isEmpty()) {
@@ -144,7 +149,7 @@ final class TransactionSteps {
         return Collections.unmodifiableList(all);
     }
 
-    /** A fault may strike on the cue of a step, in the same instant. */
+    /** Whether a node crashed in the instant of this step. The step may have triggered the crash, so it is told first. */
     private boolean isLastBeforeStop(Claim claim) {
         return claim instanceof TransactionStepClaim took
                 && run.timeline()
@@ -174,7 +179,7 @@ final class TransactionSteps {
                         && !other.command().readsOnly()
                         && other.invokedNanos() > operation.invokedNanos()
                         && other.returnedNanos() <= retryNanos)
-                .anyMatch(other -> told.values().stream()
+                .anyMatch(other -> selected.values().stream()
                         .noneMatch(entry -> index.attempt(entry).operation.id() == other.id()));
     }
 
@@ -212,6 +217,6 @@ final class TransactionSteps {
                 && index.attempt(entry)
                         .all(entry.is(Voted.class) ? Prepared.class : Voted.class)
                         .anyMatch(other ->
-                                other.node().equals(sent.to()) && told.containsKey(other.index()));
+                                other.node().equals(sent.to()) && selected.containsKey(other.index()));
     }
 }

@@ -31,11 +31,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Chooses the story for a run whose nodes keep a journal of their transactions. */
+/**
+ * The entry to stories about transactions whose nodes keep a journal. It chooses among the stories
+ * of an anomaly, an abort, a wait for locks and a lost commit, for a violation or for a run that
+ * broke no promise.
+ */
 public final class TransactionStories {
 
     /** A run with at most this many transactions can be shown as a whole. */
-    private static final int FEW = 6;
+    private static final int FEW_TRANSACTIONS = 6;
 
     private TransactionStories() {}
 
@@ -44,7 +48,7 @@ public final class TransactionStories {
         if (run.trace().journal().isEmpty()) {
             return List.of();
         }
-        TransactionSteps steps = steps(run);
+        TransactionSteps steps = newSteps(run);
         switch (violation) {
             case Violation.Plain.ABORTS -> new AbortStory(steps).tellCommonest();
             case Violation.Plain.MISSING_MONEY -> tellMissingMoney(steps);
@@ -60,10 +64,10 @@ public final class TransactionStories {
 
     /** How the transactions of a short run met, whether or not a promise broke; empty for other runs. */
     public static List<Claim> ofScript(Dossier run) {
-        if (run.trace().journal().isEmpty() || run.history().operations().size() > FEW) {
+        if (run.trace().journal().isEmpty() || run.history().operations().size() > FEW_TRANSACTIONS) {
             return List.of();
         }
-        TransactionSteps steps = steps(run);
+        TransactionSteps steps = newSteps(run);
         if (!new AbortStory(steps).tellCommonest()) {
             tellWaits(steps.index.all().toList(), steps);
             offerSteps(steps.index.all().toList(), steps);
@@ -73,19 +77,19 @@ public final class TransactionStories {
 
     /** How the store kept two transactions apart by an abort, and the retry; empty if it never did. */
     public static List<Claim> ofConflict(Dossier run) {
-        TransactionSteps steps = steps(run);
+        TransactionSteps steps = newSteps(run);
         new AbortStory(steps).tellFirstConflict();
         return steps.end();
     }
 
     /** How these transactions ran, with their first abort or else their longest wait. */
-    public static List<Claim> ofTransactions(List<Operation> some, Dossier run) {
-        TransactionSteps steps = steps(run);
+    public static List<Claim> ofTransactions(List<Operation> operations, Dossier run) {
+        TransactionSteps steps = newSteps(run);
         List<TransactionAttempt> attempts =
-                some.stream().flatMap(steps.index::attempts).toList();
+                operations.stream().flatMap(steps.index::attempts).toList();
         attempts.forEach(attempt -> attempt.commit().ifPresent(steps::tell));
         // A transaction that only reads would seem to have done nothing.
-        some.stream()
+        operations.stream()
                 .filter(operation -> operation.command() instanceof Command.Transaction all
                         && all.statements().stream().noneMatch(Statement::writes))
                 .flatMap(steps.index::attempts)
@@ -121,9 +125,9 @@ public final class TransactionStories {
                 .flatMap(some -> some)));
     }
 
-    /** The transactions of a short run get their numbers at once, so that these do not depend on the first story. */
-    private static TransactionSteps steps(Dossier run) {
-        if (run.history().operations().size() <= FEW) {
+    /** Starts a story. The transactions of a short run are numbered first, so that T1 is the same one in every story. */
+    private static TransactionSteps newSteps(Dossier run) {
+        if (run.history().operations().size() <= FEW_TRANSACTIONS) {
             run.history()
                     .operations()
                     .forEach(operation -> TransactionNumbers.of(run).of(operation.id()));
@@ -232,7 +236,7 @@ public final class TransactionStories {
         }
     }
 
-    /** Tells the conflict that cost a client most, if conflicts took half of its wait; returns whether they did. The client's attempt may also be the survivor of a deadlock, or time out just after the other one. */
+    /** Tells the conflict that cost a client most time, if conflicts took half of its wait; returns whether they did. Surviving a deadlock counts, too. */
     private static boolean tellConflicts(
             List<TransactionAttempt> clientsAttempts,
             Interval wait,

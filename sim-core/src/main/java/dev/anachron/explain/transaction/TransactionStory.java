@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The story of transactions that no journal has: the steps that their nodes noted. The verdict serves as the conclusion. */
+/** Builds the story of transactions whose nodes keep no journal, from the progress that they noted. It has no conclusion: the verdict is one. */
 public final class TransactionStory {
     private TransactionStory() {}
 
@@ -73,24 +73,24 @@ public final class TransactionStory {
                 .limit(1);
     }
 
-    /** The steps of a transaction up to its last abort; but those after it, if another one read an aborted write. */
+    /** The steps to leave out of a retried transaction: its aborted attempts, or the final attempt if another transaction read an aborted write. */
     private static List<Reported> otherAttempts(List<Reported> steps, List<Operation> involved) {
-        int retry = steps.size();
-        while (retry > 0
-                && ((Fact.Progress) steps.get(retry - 1).noted().fact()).stage() != Stage.ABORTED) {
-            retry--;
+        int retryStart = steps.size();
+        while (retryStart > 0
+                && ((Fact.Progress) steps.get(retryStart - 1).noted().fact()).stage() != Stage.ABORTED) {
+            retryStart--;
         }
-        if (retry == 0 || retry == steps.size() || !steps.getFirst().operation().ok()) {
+        if (retryStart == 0 || retryStart == steps.size() || !steps.getFirst().operation().ok()) {
             return List.of();
         }
         Reported first = steps.getFirst();
-        boolean seen = involved.stream()
+        boolean abortedWriteRead = involved.stream()
                 .flatMap(TransactionStory::actions)
                 .anyMatch(read -> TransactionNames.writer(read).equals(name(first.noted()))
                         && actions(first.operation())
                                 .noneMatch(write -> write.kind().writes()
                                         && write.writer().equals(read.writer())));
-        return seen ? steps.subList(retry, steps.size()) : steps.subList(0, retry);
+        return abortedWriteRead ? steps.subList(retryStart, steps.size()) : steps.subList(0, retryStart);
     }
 
     private static String name(Noted noted) {
