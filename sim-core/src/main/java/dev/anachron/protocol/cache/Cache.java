@@ -35,15 +35,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache: it answers from what it has fetched until that is too old, and then fetches it again. Its
- * memory is all it has.
+ * A cache node. It answers reads from its copies until their time to live ends, and then fetches
+ * them again. Invalidations from the origin and gossip between caches can replace a copy earlier.
+ * It keeps nothing on disk.
  */
 final class Cache implements Node {
     private final NodeContext context;
     /** The node from which the cache fetches: the origin, or another cache in between. */
     private final NodeId source;
 
-    /** What every miss waits for, made once. */
+    /** The words for what a request waits for, when there is no copy and when it has expired. They are made only once. */
     private final transient Described freshCopy;
 
     private final transient Described renewal;
@@ -57,12 +58,12 @@ final class Cache implements Node {
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final Map<String, Fetching> fetching = new LinkedHashMap<>();
     /** The latest changes that the origin has told of. */
-    private final Map<String, Version> changed = new LinkedHashMap<>();
+    private final Map<String, Version> invalidated = new LinkedHashMap<>();
 
     /** What the cache has, and when the origin gave it away, by this cache's clock. */
     private record Entry(Value value, Version version, long bornNanos) {}
 
-    /** A fetch without an answer so far, its start, and the requests that wait for it, each since a moment. */
+    /** An unanswered fetch: when it began, and the askers that wait for it, each with the time at which it joined. */
     private record Fetching(long sinceNanos, Map<Asker, Long> askers) {}
 
     /** A client with its request, or another cache with the time of its fetch. */
@@ -123,10 +124,10 @@ final class Cache implements Node {
 
     private void onPeerMessage(NodeId from, CacheMessage message, Outbox out) {
         switch (message) {
-            case Fetch fetch -> ask(fetch.key(), new Asker(from, null, fetch.sinceNanos()), out);
+            case Fetch fetch -> serve(fetch.key(), new Asker(from, null, fetch.sinceNanos()), out);
             case Fetched fetched -> onFetched(fetched.copy(), fetched.sinceNanos(), out);
             case Invalidate change -> onInvalidate(change, out);
-            case Gossip gossip -> gossip.copies().forEach(copy -> hear(copy, out));
+            case Gossip gossip -> gossip.copies().forEach(copy -> onGossip(copy, out));
         }
     }
 
@@ -135,7 +136,7 @@ final class Cache implements Node {
     private void onRequest(Request request, Outbox out) {
         Command command = request.command();
         if (command.readsOnly()) {
-            ask(command.key(), new Asker(request.client(), request, 0), out);
+            serve(command.key(), new Asker(request.client(), request, 0), out);
         } else {
             out.reply(
                     request,
@@ -144,28 +145,28 @@ final class Cache implements Node {
         }
     }
 
-    /** All requests for one object wait for one fetch. */
-    private void ask(String key, Asker asker, Outbox out) {
+    /** Answers from the copy if it is fresh. Otherwise the asker joins the one fetch for this object. */
+    private void serve(String key, Asker asker, Outbox out) {
         Entry entry = entries.get(key);
         if (entry != null && age(entry) < ttlNanos) {
             if (out.keepsLog()) {
-                RuleLog.note(out, asker.who(), rule(key, entry));
+                RuleLog.note(out, asker.who(), whyStillUsed(key, entry));
             }
             answer(key, entry, asker, out);
             return;
         }
         out.waits(asker.who(), entry == null ? freshCopy : renewal);
-        Fetching under = fetching.get(key);
-        if (under == null) {
-            under = new Fetching(now(), new LinkedHashMap<>());
-            fetching.put(key, under);
-            fetch(key, under, out);
+        Fetching pending = fetching.get(key);
+        if (pending == null) {
+            pending = new Fetching(now(), new LinkedHashMap<>());
+            fetching.put(key, pending);
+            fetch(key, pending, out);
         }
-        under.askers().putIfAbsent(asker, now());
+        pending.askers().putIfAbsent(asker, now());
     }
 
-    private void fetch(String key, Fetching under, Outbox out) {
-        out.send(source, new Fetch(key, under.sinceNanos()));
+    private void fetch(String key, Fetching pending, Outbox out) {
+        out.send(source, new Fetch(key, pending.sinceNanos()));
         out.setTimer(new FetchAgain(key), retryNanos);
     }
 
@@ -204,7 +205,7 @@ final class Cache implements Node {
         out.cancelTimer(new FetchAgain(copy.key()));
         long born = bugs.contains(Bug.FORGET_AGE) ? now() : sinceNanos - copy.ageNanos();
         Entry entry = new Entry(copy.value(), copy.version(), born);
-        Version latest = changed.getOrDefault(copy.key(), Version.NONE);
+        Version latest = invalidated.getOrDefault(copy.key(), Version.NONE);
         if (bugs.contains(Bug.KEEP_LATE_ANSWERS) || entry.version().compareTo(latest) >= 0) {
             keep(copy.key(), entry, out);
         } else {
@@ -216,7 +217,7 @@ final class Cache implements Node {
         // A fetch that had outlasted the time to live cannot serve a request that joined it later.
         fetched.askers().forEach((asker, joinedNanos) -> {
             if (joinedNanos - sinceNanos > ttlNanos) {
-                ask(copy.key(), asker, out);
+                serve(copy.key(), asker, out);
             } else {
                 answer(copy.key(), entry, asker, out);
             }
@@ -233,7 +234,7 @@ final class Cache implements Node {
 
     /** Keeps the version of the change, since an answer that is on its way may be older. */
     private void onInvalidate(Invalidate change, Outbox out) {
-        changed.merge(change.key(), change.version(), Version::max);
+        invalidated.merge(change.key(), change.version(), Version::max);
         Entry entry = entries.get(change.key());
         if (entry != null && entry.version().compareTo(change.version()) < 0) {
             entries.remove(change.key());
@@ -243,21 +244,17 @@ final class Cache implements Node {
         }
     }
 
-    /**
-     * Another cache has this. Only a newer version counts, and the entry expires no later than it
-     * would have. Otherwise all copies would soon expire at the same time, and no cache would have news
-     * for the others.
-     */
-    private void hear(CachedValue copy, Outbox out) {
-        Entry own = entries.get(copy.key());
-        if (own == null) {
+    /** Takes another cache's copy if it is newer. The entry expires no later than before; otherwise all copies would soon expire together. */
+    private void onGossip(CachedValue copy, Outbox out) {
+        Entry entry = entries.get(copy.key());
+        if (entry == null) {
             return;
         }
         boolean renews = bugs.contains(Bug.RENEW_BY_GOSSIP);
-        int newer = copy.version().compareTo(own.version());
-        Version latest = changed.getOrDefault(copy.key(), Version.NONE);
+        int newer = copy.version().compareTo(entry.version());
+        Version latest = invalidated.getOrDefault(copy.key(), Version.NONE);
         if (newer >= (renews ? 0 : 1) && copy.version().compareTo(latest) >= 0) {
-            long born = renews ? now() : Math.min(own.bornNanos(), now() - copy.ageNanos());
+            long born = renews ? now() : Math.min(entry.bornNanos(), now() - copy.ageNanos());
             keep(copy.key(), new Entry(copy.value(), copy.version(), born), out);
         }
     }
@@ -292,9 +289,9 @@ final class Cache implements Node {
 
     /** An old answer can be better than none (RFC 8767). */
     private void onNoAnswer(String key, Outbox out) {
-        Fetching under = fetching.get(key);
+        Fetching pending = fetching.get(key);
         Entry old = entries.get(key);
-        if (under == null) {
+        if (pending == null) {
             return;
         }
         if (servesStale && old != null) {
@@ -303,9 +300,9 @@ final class Cache implements Node {
                     to -> to.value("it had stopped waiting for " + source + " after "
                             + SimTime.length(retryNanos) + ", and used its old copy"));
             fetching.remove(key);
-            under.askers().keySet().forEach(asker -> answer(key, old, asker, out));
+            pending.askers().keySet().forEach(asker -> answer(key, old, asker, out));
         } else {
-            fetch(key, under, out);
+            fetch(key, pending, out);
         }
     }
 
@@ -327,8 +324,8 @@ final class Cache implements Node {
     }
 
     /** Why the cache still uses a copy, for stories. */
-    private String rule(String key, Entry entry) {
-        if (entry.version().compareTo(changed.getOrDefault(key, Version.NONE)) < 0) {
+    private String whyStillUsed(String key, Entry entry) {
+        if (entry.version().compareTo(invalidated.getOrDefault(key, Version.NONE)) < 0) {
             return "had kept a copy that arrived after the news of a newer version";
         }
         String rule = "used each copy for " + SimTime.length(ttlNanos) + " (its time to live)";

@@ -26,7 +26,7 @@ sealed interface CacheMessage extends Message {
         }
     }
 
-    /** Which value does this object have? The asker has wanted it since this time of its own clock. */
+    /** A cache asks for an object. {@code sinceNanos} is when it first asked, by its own clock. */
     record Fetch(String key, long sinceNanos) implements CacheMessage {
         @Override
         public void describe(Description to) {
@@ -34,7 +34,7 @@ sealed interface CacheMessage extends Message {
         }
     }
 
-    /** The answer, with the time of its question, since a late one can arrive during the next fetch. */
+    /** The answer to a fetch. It repeats the fetch's time, since a late answer can arrive during the next fetch. */
     record Fetched(CachedValue copy, long sinceNanos) implements CacheMessage {
         @Override
         public void describe(Description to) {
@@ -50,7 +50,7 @@ sealed interface CacheMessage extends Message {
         }
     }
 
-    /** What I have in my cache. */
+    /** A cache sends its unexpired copies to another cache. */
     record Gossip(List<CachedValue> copies) implements CacheMessage {
         public Gossip {
             copies = List.copyOf(copies);

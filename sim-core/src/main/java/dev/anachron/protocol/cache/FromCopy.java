@@ -5,7 +5,7 @@ import dev.anachron.base.Description;
 import dev.anachron.base.SimTime;
 
 /**
- * How a cache came to answer.
+ * Describes, for the trace and for stories, that a cache answered a read from its copy.
  *
  * @param ageNanos the age of its copy by its own count, which includes the time in caches before it
  *     and is wrong if the cache forgets or renews ages

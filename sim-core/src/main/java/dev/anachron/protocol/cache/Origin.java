@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The node that has the true values and takes all writes. */
+/** The node behind the caches. It executes and saves all writes, answers fetches and, if set to, tells the caches of each change. */
 final class Origin implements Node {
     private final NodeContext context;
     private final boolean invalidates;

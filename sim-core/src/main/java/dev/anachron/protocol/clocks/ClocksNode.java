@@ -21,14 +21,14 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 import java.util.Set;
 
-/** Sends and receives letters, has events of its own, and gives each event a time. */
+/** A node that demonstrates logical clocks. At random times it sends a message (a <i>letter</i>) or takes a local step, and notes each event's time. */
 final class ClocksNode implements Node {
     private static final Timer NEXT_DUE = new NextDue();
     private static final Phrase NO_STORE = new Phrase("these nodes keep nothing for clients");
 
     private final NodeContext context;
     private final Settings.Range pace;
-    private final boolean round;
+    private final boolean passesRound;
     private final Set<Bug> bugs;
     private final LogicalClock clock;
 
@@ -51,7 +51,7 @@ final class ClocksNode implements Node {
     ClocksNode(NodeContext context) {
         this.context = context;
         this.pace = context.settings().range("pace");
-        this.round = context.settings().choice("letters").equals(ClocksProtocol.ROUND);
+        this.passesRound = context.settings().choice("letters").equals(ClocksProtocol.ROUND);
         this.bugs = Spelling.constants(Bug.class, context.settings().names("bugs"));
         int self = context.nodes().indexOf(context.self());
         this.clock = context.settings().choice("clock").equals(ClocksProtocol.VECTOR)
@@ -67,8 +67,8 @@ final class ClocksNode implements Node {
     @Override
     public void start(Outbox out) {
         boolean first = context.self().equals(context.nodes().getFirst());
-        if (!round || (first && context.saved().isEmpty())) {
-            rest(out);
+        if (!passesRound || (first && context.saved().isEmpty())) {
+            planNextEvent(out);
         }
     }
 
@@ -87,27 +87,27 @@ final class ClocksNode implements Node {
         if (!bugs.contains(Bug.LETTERS_UNREAD)) {
             clock.catchUp(letter.time());
         }
-        happens(Event.Kind.RECEIVES, !bugs.contains(Bug.RECEIVING_UNCOUNTED), out);
-        if (round) {
-            rest(out);
+        recordEvent(Event.Kind.RECEIVES, !bugs.contains(Bug.RECEIVING_UNCOUNTED), out);
+        if (passesRound) {
+            planNextEvent(out);
         }
     }
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        NodeId to = round ? next() : context.random().pick(context.nodes());
+        NodeId to = passesRound ? nextNode() : context.random().pick(context.nodes());
         if (to.equals(context.self())) {
-            happens(Event.Kind.WORKS, true, out);
+            recordEvent(Event.Kind.WORKS, true, out);
         } else {
-            happens(Event.Kind.SENDS, !bugs.contains(Bug.SENDING_UNCOUNTED), out);
+            recordEvent(Event.Kind.SENDS, !bugs.contains(Bug.SENDING_UNCOUNTED), out);
             out.send(to, new Letter(clock.now()));
         }
-        if (!round) {
-            rest(out);
+        if (!passesRound) {
+            planNextEvent(out);
         }
     }
 
-    private void happens(Event.Kind kind, boolean counted, Outbox out) {
+    private void recordEvent(Event.Kind kind, boolean counted, Outbox out) {
         if (counted) {
             clock.tick();
         }
@@ -117,12 +117,12 @@ final class ClocksNode implements Node {
 
     // Helpers
 
-    private NodeId next() {
+    private NodeId nextNode() {
         List<NodeId> nodes = context.nodes();
         return nodes.get((nodes.indexOf(context.self()) + 1) % nodes.size());
     }
 
-    private void rest(Outbox out) {
+    private void planNextEvent(Outbox out) {
         out.setTimer(NEXT_DUE, context.random().between(pace.lowNanos(), pace.highNanos()));
     }
 

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What one lieutenant hears about one order, and what he makes of it: OM(m), section 3 of the paper.
- * In OM(m) each lieutenant tells the others what the commander told him, as the commander of OM(m-1).
- * So he hears a plan along every path of up to m+1 generals.
+ * Collects what one lieutenant hears about one order, and computes his decision by recursive
+ * majority: OM(m) of Lamport, Shostak and Pease, section 3. A <i>path</i> lists the generals who
+ * passed a plan on. He hears a plan along every path of up to m+1 generals.
  */
 final class Council {
     private final NodeId self;
@@ -23,7 +23,7 @@ final class Council {
     /**
      * A council of all generals.
      *
-     * @param depth m: how many traitors it bears, if there are more than 3m generals
+     * @param depth m: how many traitors it tolerates, if there are more than 3m generals
      */
     Council(NodeId self, List<NodeId> generals, int depth, Set<Bug> bugs) {
         this.self = self;
@@ -32,7 +32,7 @@ final class Council {
         this.bugs = bugs;
     }
 
-    /** The first word counts. Returns whether he has to pass it on. */
+    /** Records an order; only the first one for each path counts. Returns whether the lieutenant must pass it on. */
     boolean hear(Order order) {
         boolean isNew = heard.putIfAbsent(order.path(), order.plan()) == null;
         return isNew && order.path().size() <= depth;
@@ -44,7 +44,7 @@ final class Council {
                 : decision(List.of(commander));
     }
 
-    /** What the last general of the path was told, or sent, in OM(m + 1 - the length of the path). */
+    /** The plan that the path's last general is taken to have sent: the majority of his own message and the others' reports of it. */
     private Plan decision(List<NodeId> path) {
         Plan told = heard.getOrDefault(path, Plan.RETREAT);
         if (path.size() > depth) {

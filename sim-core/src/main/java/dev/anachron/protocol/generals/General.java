@@ -29,8 +29,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A general: the first node is the commander, the others are his lieutenants. All of them execute
- * what they decide and answer the client.
+ * A node of the Byzantine generals' algorithm OM(m). The first node, the commander, turns each
+ * request into an order; the lieutenants pass it on and decide by majority ({@link Council}). Loyal
+ * generals execute their decision and answer the client.
  */
 final class General implements Node {
     private static final Described DECISION = to -> to.word("a decision on the request");
@@ -53,11 +54,11 @@ final class General implements Node {
     /** By client, the last answer. */
     private final Map<NodeId, Response.Done> answers = new LinkedHashMap<>();
 
-    // The commander's
+    // Only the commander uses the queue and the order.
 
     private final Deque<Request> waiting = new ArrayDeque<>();
     private long instance;
-    private @Nullable Plan order;
+    private @Nullable Plan currentOrder;
 
     /** The last message about an order has come: time to decide. */
     record Decide(long instance) implements Timer {
@@ -113,7 +114,7 @@ final class General implements Node {
                     to -> to.word("the rounds in which the generals pass on its orders"));
             if (!isKnown(request)) {
                 waiting.add(request);
-                command(out);
+                issueNextOrder(out);
             }
         } else {
             out.waits(request.client(), retreated ? AFTER_RETREAT : DECISION);
@@ -122,19 +123,19 @@ final class General implements Node {
 
     /** Whether the commander has the request already. A repeated request is executed once. */
     private boolean isKnown(Request request) {
-        Request current = order == null ? null : order.request();
+        Request current = currentOrder == null ? null : currentOrder.request();
         return waiting.stream().anyMatch(request::repeats)
                 || (current != null && request.repeats(current));
     }
 
     /** One order at a time. */
-    private void command(Outbox out) {
+    private void issueNextOrder(Outbox out) {
         Request request = waiting.peek();
-        if (order == null && request != null) {
+        if (currentOrder == null && request != null) {
             waiting.remove();
             instance++;
-            order = new Plan(request);
-            send(new Order(instance, List.of(self), order), out);
+            currentOrder = new Plan(request);
+            send(new Order(instance, List.of(self), currentOrder), out);
             out.setTimer(new Decide(instance), (depth + 1) * roundNanos);
         }
     }
@@ -202,13 +203,13 @@ final class General implements Node {
     public void onTimer(Timer timer, Outbox out) {
         if (timer instanceof Decide decide) {
             Council council = councils.remove(decide.instance());
-            Plan own = order;
-            Plan plan = council != null ? council.decision(commander) : own;
-            order = null;
+            Plan ownOrder = currentOrder;
+            Plan plan = council != null ? council.decision(commander) : ownOrder;
+            currentOrder = null;
             if (plan != null && !traitor) {
                 decide(decide.instance(), plan, out);
             }
-            command(out);
+            issueNextOrder(out);
         }
     }
 

@@ -4,13 +4,13 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.crdt.ReplicatedObjects;
 import dev.anachron.spi.Outbox;
 
-/** Says what a naive merge has dropped, for stories. Nothing here changes a run. */
+/** Records for stories what a buggy merge dropped: it compares the merged state {@code both} with a correct merge of {@code mine} and {@code theirs}. */
 record MergeReasons(Rules rules, SavedState mine, SavedState theirs, SavedState both) {
 
     void tell(NodeId from, Outbox out) {
-        ReplicatedObjects right = mine.objects().merge(theirs.objects());
+        ReplicatedObjects correct = mine.objects().merge(theirs.objects());
         for (String key : both.newest().keySet()) {
-            if (sharesCount(key) || !right.value(key).equals(both.objects().value(key))) {
+            if (sharesCount(key) || !correct.value(key).equals(both.objects().value(key))) {
                 out.refuses(from, to -> to.value(rule(key) + values(key)));
                 return;
             }
@@ -38,7 +38,7 @@ record MergeReasons(Rules rules, SavedState mine, SavedState theirs, SavedState 
                 : "it kept the value that it had first, although the other one was newer";
     }
 
-    /** With several objects, a story may be about another one. */
+    /** The two counts and their merged value, in words; empty if there are several objects, since a story may be about another one. */
     private String values(String key) {
         return both.objects().count() == 1 && both.objects().counters().containsKey(key)
                 ? " (" + mine.objects().value(key).text() + " and "

@@ -8,7 +8,7 @@ import dev.anachron.base.crdt.Update;
 import dev.anachron.spi.Durable;
 
 /**
- * A client's change, at the replica that received it.
+ * The disk record of a change that a client made at this replica.
  *
  * @param version the time of the change, and the replica's number
  * @param answer the answer to the client, for repeated requests

@@ -36,7 +36,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A replica, which answers clients from its own state and exchanges its state with others. */
+/** A replica of CRDTs. It answers clients at once from its own state, and periodically exchanges that state with random peers and merges theirs. */
 final class Replica implements Node {
     /** Wall clocks are read in microseconds. */
     private static final long TICK_NANOS = SimTime.MICRO;
@@ -47,13 +47,13 @@ final class Replica implements Node {
     private final Style style;
     private final long everyNanos;
     private final long partners;
-    private final long number;
+    private final long replicaNumber;
 
-    private SavedState kept = SavedState.NOTHING;
+    private SavedState current = SavedState.NOTHING;
     /** The time of the replica's own last change. */
-    private long last;
+    private long lastOwnTime;
     /** For each client, its latest change at this replica. */
-    private final Map<NodeId, Own> latest = new LinkedHashMap<>();
+    private final Map<NodeId, Own> lastByClient = new LinkedHashMap<>();
 
     /** The exchange between two replicas (Demers and others, 1987, section 1.3). */
     enum Style {
@@ -82,16 +82,16 @@ final class Replica implements Node {
         this.style = style;
         this.everyNanos = context.settings().duration("interval");
         this.partners = context.settings().number("partners");
-        this.number = rules.numberOf(context.nodes().indexOf(context.self()) + 1L);
+        this.replicaNumber = rules.numberOf(context.nodes().indexOf(context.self()) + 1L);
     }
 
     @Override
     public void start(Outbox out) {
         for (Durable durable : context.saved()) {
-            if (durable instanceof Own own) {
-                take(own, kept.objects().after(own.update()));
+            if (durable instanceof Own change) {
+                applyChange(change, current.objects().after(change.update()));
             } else if (durable instanceof SavedState state) {
-                kept = kept.merge(state, rules);
+                current = current.merge(state, rules);
             }
         }
         // The first time is random. Otherwise replicas that started together would always gossip at
@@ -104,7 +104,7 @@ final class Replica implements Node {
     private void onRequest(Request request, Outbox out) {
         Command command = request.command();
         String key = command.key();
-        Own same = latest.get(request.client());
+        Own previous = lastByClient.get(request.client());
         if (out.keepsLog()) {
             RuleLog.note(
                     out,
@@ -112,21 +112,21 @@ final class Replica implements Node {
                     "shared changes only by gossip, every " + SimTime.length(everyNanos));
         }
         if (command.readsOnly()) {
-            Version version = kept.newest(key);
+            Version version = current.newest(key);
             out.note(new Fact.Served(request.client(), request.serial(), Fact.Served.OWN_COPY));
-            out.reply(request, request.done(kept.objects().value(key), version, version));
-        } else if (same == null || same.serial() < request.serial()) {
+            out.reply(request, request.done(current.objects().value(key), version, version));
+        } else if (previous == null || previous.serial() < request.serial()) {
             change(request, out);
-        } else if (same.serial() == request.serial()) {
-            answer(request, same, out);
+        } else if (previous.serial() == request.serial()) {
+            answer(request, previous, out);
         }
     }
 
     private void change(Request request, Outbox out) {
         Command command = request.command();
         long wall = context.clock().wallNanos() / TICK_NANOS;
-        Version version = new Version(number, rules.time(command, wall, kept.greatest(), last));
-        ReplicatedObjects before = kept.objects();
+        Version version = new Version(replicaNumber, rules.time(command, wall, current.greatest(), lastOwnTime));
+        ReplicatedObjects before = current.objects();
         Update update = before.update(command, types, version);
         if (update == null) {
             out.reply(
@@ -140,33 +140,33 @@ final class Replica implements Node {
         Value old = before.value(command.key());
         ReplicatedObjects after = before.after(update);
         Value value = after.value(command.key());
-        Own own = new Own(
+        Own change = new Own(
                 version, request.client(), request.serial(), update, command.answer(old, value));
         if (rules.saves()) {
-            out.save(own);
+            out.save(change);
         }
-        take(own, after);
+        applyChange(change, after);
         if (rules.keepsAll()) {
             out.note(new Fact.Written(version, request.client(), command, value));
             out.note(new Fact.Stored(version, Holding.BESIDE));
         }
-        answer(request, own, out);
+        answer(request, change, out);
     }
 
     /** Answers at once, before any other replica knows of the change. */
-    private void answer(Request request, Own own, Outbox out) {
+    private void answer(Request request, Own change, Outbox out) {
         if (rules.keepsAll()) {
-            out.note(new Fact.Acknowledged(own.version()));
+            out.note(new Fact.Acknowledged(change.version()));
         }
-        out.reply(request, request.done(own.answer(), own.version(), own.version()));
+        out.reply(request, request.done(change.answer(), change.version(), change.version()));
     }
 
-    private void take(Own own, ReplicatedObjects after) {
+    private void applyChange(Own change, ReplicatedObjects after) {
         SortedMap<String, Version> newest =
-                Maps.with(kept.newest(), own.update().key(), own.version(), Version::max);
-        last = own.version().position() + own.update().ids() - 1;
-        kept = new SavedState(after, newest, Math.max(kept.greatest(), last));
-        latest.put(own.client(), own);
+                Maps.with(current.newest(), change.update().key(), change.version(), Version::max);
+        lastOwnTime = change.version().position() + change.update().ids() - 1;
+        current = new SavedState(after, newest, Math.max(current.greatest(), lastOwnTime));
+        lastByClient.put(change.client(), change);
     }
 
     // Other replicas
@@ -183,27 +183,27 @@ final class Replica implements Node {
     private void onPeerMessage(NodeId from, GossipMessage message, Outbox out) {
         switch (message) {
             case Push push -> merge(from, push.kept(), out);
-            case Pull _ -> out.send(from, new Push(kept));
+            case Pull _ -> out.send(from, new Push(current));
         }
     }
 
     private void merge(NodeId from, SavedState theirs, Outbox out) {
-        SavedState both = kept.merge(theirs, rules);
+        SavedState merged = current.merge(theirs, rules);
         if (!rules.keepsAll()) {
-            new MergeReasons(rules, kept, theirs, both).tell(from, out);
+            new MergeReasons(rules, current, theirs, merged).tell(from, out);
         }
-        if (both.equals(kept)) {
-            kept = both; // the merged state shares more memory with the other replica
+        if (merged.equals(current)) {
+            current = merged; // the merged state shares more memory with the other replica
             return;
         }
         if (rules.keepsAll()) {
-            Maps.changes(kept.newest(), both.newest())
+            Maps.changes(current.newest(), merged.newest())
                     .forEach(newer -> out.note(new Fact.Stored(newer.getValue(), Holding.BESIDE)));
         }
         if (rules.saves()) {
             out.save(theirs);
         }
-        kept = both;
+        current = merged;
     }
 
     @Override
@@ -212,7 +212,7 @@ final class Replica implements Node {
         for (long i = 0; i < partners && !others.isEmpty(); i++) {
             NodeId partner = others.remove((int) context.random().nextLong(others.size()));
             if (style != Style.PULL) {
-                out.send(partner, new Push(kept));
+                out.send(partner, new Push(current));
             }
             if (style != Style.PUSH) {
                 out.send(partner, Pull.ONLY);
@@ -228,8 +228,8 @@ final class Replica implements Node {
         }
         Set<Version> versions = new LinkedHashSet<>();
         for (Durable durable : context.saved()) {
-            if (durable instanceof Own own) {
-                versions.add(own.version());
+            if (durable instanceof Own change) {
+                versions.add(change.version());
             } else if (durable instanceof SavedState state) {
                 versions.addAll(state.newest().values());
             }
@@ -243,12 +243,12 @@ final class Replica implements Node {
     static FinalState finalState(List<Replica> replicas) {
         SavedState all = SavedState.NOTHING;
         for (Replica replica : replicas) {
-            all = all.merge(replica.kept, replica.rules);
+            all = all.merge(replica.current, replica.rules);
         }
         List<SavedState> ends = new ArrayList<>(List.of(all));
         for (Replica replica : replicas) {
             if (!replica.rules.keepsAll()) {
-                ends.add(replica.kept.merge(all, replica.rules));
+                ends.add(replica.current.merge(all, replica.rules));
             }
         }
         SortedMap<String, FinalState.Content> objects = new TreeMap<>();
@@ -266,12 +266,12 @@ final class Replica implements Node {
     @Override
     public NodeState state() {
         NodeState.Fields fields =
-                new NodeState.Fields().put("objects", kept.objects().count());
+                new NodeState.Fields().put("objects", current.objects().count());
         return new NodeState("replica", 0, false, fields.list(), List.of(), RoleKind.REPLICA);
     }
 
     @Override
     public Value localValue(String key) {
-        return kept.objects().value(key);
+        return current.objects().value(key);
     }
 }

@@ -17,7 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The rules of merging, each with its known mistake. */
+/** The rules by which a replica stamps, saves and merges changes. Each method also holds the broken form that a scenario can choose as a {@link Bug}. */
 record Rules(Set<Bug> bugs) {
     static Rules of(Settings settings) {
         return new Rules(Spelling.constants(Bug.class, settings.names("bugs")));
@@ -27,16 +27,16 @@ record Rules(Set<Bug> bugs) {
         return bugs.contains(bug);
     }
 
-    /** The number under which a replica counts its additions, which is its own. */
+    /** The id under which a replica counts its additions. Each replica must have its own. */
     long numberOf(long replica) {
         return broken(Bug.SHARED_COUNT) ? 0 : replica;
     }
 
     /** The time of a new update, which is later than all times that its replica has seen. */
-    long time(Command command, long wall, long seen, long own) {
-        boolean ignorant = broken(Bug.WALL_CLOCK)
+    long time(Command command, long wall, long greatestSeen, long lastOwn) {
+        boolean ignoresSeen = broken(Bug.WALL_CLOCK)
                 && (command instanceof Command.Write || command instanceof Command.Delete);
-        return Math.max(wall, (ignorant ? own : seen) + 1);
+        return Math.max(wall, (ignoresSeen ? lastOwn : greatestSeen) + 1);
     }
 
     /** Whether a replica keeps its state on its disk. */
@@ -44,10 +44,7 @@ record Rules(Set<Bug> bugs) {
         return !broken(Bug.NOTHING_SAVED);
     }
 
-    /**
-     * Whether a state includes every change that was ever merged into it. After a naive merge, a
-     * replica cannot know this.
-     */
+    /** Whether a state includes every change that was ever merged into it. After a naive merge, a replica cannot know this. */
     boolean keepsAll() {
         return bugs.isEmpty();
     }

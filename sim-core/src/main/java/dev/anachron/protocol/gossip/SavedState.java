@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * The state of a replica, in the form for disks and messages.
  *
  * @param newest by object, the latest change in the state, which clients need to know
- * @param greatest the greatest id in use
+ * @param greatest the greatest time that any change in the state has used
  */
 record SavedState(ReplicatedObjects objects, SortedMap<String, Version> newest, long greatest)
         implements Durable {

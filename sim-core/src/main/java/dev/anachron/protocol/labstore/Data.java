@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a node has in its memory. */
+/** The objects in a lab node's memory, as an immutable map from key to value and version. */
 record Data(SortedMap<String, Cell> cells) implements Described {
     static final Data NONE = new Data(new TreeMap<>());
     private static final Cell NOTHING = new Cell(Value.NIL, Version.NONE);

@@ -35,7 +35,7 @@ sealed interface LabMessage extends Message {
         }
     }
 
-    /** Which value do you have? */
+    /** A node asks another one for its value of a key, for a strong read. */
     record Get(long round, String key) implements LabMessage {
         @Override
         public void describe(Description to) {
@@ -43,7 +43,7 @@ sealed interface LabMessage extends Message {
         }
     }
 
-    /** This one, or nothing. */
+    /** The answer to a {@link Get}: the value and its version, which may be empty. */
     record Got(long round, Store.Cell cell) implements LabMessage {
         @Override
         public void describe(Description to) {

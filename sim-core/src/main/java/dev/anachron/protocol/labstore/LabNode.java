@@ -37,8 +37,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of the lab's store. Its data are in memory only. The first node leads as soon as it has heard of no other
- * leader for an election timeout.
+ * A node of a naive store from a student lab, with typical mistakes that a {@link Repair} can fix.
+ * The first node leads, and sends all its data to the others after each write. A strong read asks
+ * all nodes. Data are kept in memory only.
  */
 final class LabNode implements Node {
     private static final Described LATER_TERM = to -> to.word("it was already in a later term");
@@ -58,14 +59,14 @@ final class LabNode implements Node {
     private boolean leads;
     private @Nullable NodeId leader;
     private long heardNanos;
-    private long changes;
-    private long rounds;
-    /** Questions to the other nodes that are not all answered. */
-    private final Map<Long, Round> open = new LinkedHashMap<>();
+    private long lastChange;
+    private long lastRound;
+    /** By number, the rounds that still wait for answers. */
+    private final Map<Long, Round> openRounds = new LinkedHashMap<>();
     /** The last change of each client that was answered. */
     private final Map<NodeId, Response.Done> answers = new LinkedHashMap<>();
 
-    /** A request for which the node waits for all others, or for its patience to end. */
+    /** A client's request that waits for the answers of all other nodes, or for the timeout. {@code written} is null for a read. */
     private static final class Round {
         final Request request;
         final Response.@Nullable Done written;
@@ -91,7 +92,7 @@ final class LabNode implements Node {
         }
     }
 
-    /** Has there been a leader since? */
+    /** Time to check whether a leader has been heard. */
     record ElectionCheck() implements LabTimer {
         @Override
         public void describe(Description to) {
@@ -99,7 +100,7 @@ final class LabNode implements Node {
         }
     }
 
-    /** The requests to the others have failed or been answered. */
+    /** The time to wait for the answers of this round is over. */
     record PeersLate(long round) implements LabTimer {
         @Override
         public void describe(Description to) {
@@ -151,10 +152,7 @@ final class LabNode implements Node {
         }
     }
 
-    /**
-     * There is no vote: the first node leads, and the others wait for it. In the lab it is the one with
-     * the smallest name.
-     */
+    /** There is no vote: the first node leads, and the others wait for it. In the lab it is the one with the smallest name. */
     private void elect(Outbox out) {
         term++;
         leader = context.nodes().getFirst();
@@ -185,7 +183,7 @@ final class LabNode implements Node {
             case LabMessage ofPeer -> onPeerMessage(from, ofPeer, out);
             case Request request -> onRequest(request, out);
             case ConnectionClosed _ ->
-                new LinkedHashMap<>(open)
+                new LinkedHashMap<>(openRounds)
                         .forEach((number, round) -> settle(number, round, from, out));
             default -> {}
         }
@@ -209,29 +207,29 @@ final class LabNode implements Node {
                 }
                 out.send(from, new Replicated(replicate.round()));
             }
-            case Replicated replicated -> heard(replicated.round(), from, null, out);
+            case Replicated replicated -> onAnswer(replicated.round(), from, null, out);
             case Get get -> out.send(from, new Got(get.round(), data.get(get.key())));
-            case Got got -> heard(got.round(), from, got.cell(), out);
+            case Got got -> onAnswer(got.round(), from, got.cell(), out);
         }
     }
 
     @Override
     public boolean heedsRefusals() {
-        return connections && !open.isEmpty();
+        return connections && !openRounds.isEmpty();
     }
 
     private void take(Data sent, Outbox out) {
         sent.cells().forEach((key, cell) -> {
             if (!cell.equals(data.get(key))) {
                 out.note(new Fact.Stored(cell.version(), Holding.TAKEN));
-                changes = Math.max(changes, cell.version().position());
+                lastChange = Math.max(lastChange, cell.version().position());
             }
         });
         data = data.with(sent);
     }
 
-    private void heard(long number, NodeId from, Store.@Nullable Cell cell, Outbox out) {
-        Round round = open.get(number);
+    private void onAnswer(long number, NodeId from, Store.@Nullable Cell cell, Outbox out) {
+        Round round = openRounds.get(number);
         if (round != null) {
             round.cells.put(
                     from, cell == null ? data.get(round.request.command().key()) : cell);
@@ -255,7 +253,7 @@ final class LabNode implements Node {
                 && answer.serial() == request.serial()
                 && recognises(request, answer.attempt())) {
             out.reply(request, answer);
-        } else if (open.values().stream()
+        } else if (openRounds.values().stream()
                 .anyMatch(round -> request.repeats(round.request)
                         && recognises(request, round.request.attempt()))) {
             return; // the node is already at work on this request
@@ -268,7 +266,7 @@ final class LabNode implements Node {
         }
     }
 
-    /** Without {@code deduplicate}, a change is recognised only if the network has copied it. */
+    /** Whether a repeated request is recognised. Without {@code deduplicate}, a client's retry of a change counts as a new request. */
     private boolean recognises(Request request, long earlierAttempt) {
         return deduplicates || request.command().readsOnly() || request.attempt() <= earlierAttempt;
     }
@@ -276,8 +274,8 @@ final class LabNode implements Node {
     private void write(Request request, Outbox out) {
         Command command = request.command();
         // The lab's store has no versions. These tell the writes apart, also after a restart.
-        changes = Math.max(changes + 1, context.clock().wallNanos() / SimTime.MICRO);
-        Version version = new Version(term, changes);
+        lastChange = Math.max(lastChange + 1, context.clock().wallNanos() / SimTime.MICRO);
+        Version version = new Version(term, lastChange);
         Store.Cell held = data.get(command.key());
         Value before = held.value();
         List<Version> madeOf =
@@ -307,40 +305,40 @@ final class LabNode implements Node {
             context.peers().forEach(peer -> out.send(peer, new Get(round, key)));
             return;
         }
-        boolean own = level.equals(LabProtocol.READ_YOUR_WRITES);
+        boolean readsOwnWrites = level.equals(LabProtocol.READ_YOUR_WRITES);
         Store.Cell cell = data.get(key);
-        if (own && repairs.contains(Repair.PENDING_WRITES) && isBehind(request)) {
+        if (readsOwnWrites && repairs.contains(Repair.PENDING_WRITES) && isBehind(request)) {
             out.reply(
                     request,
                     new Response.Behind(
-                            request.serial(), request.attempt(), new Version(term, changes)));
+                            request.serial(), request.attempt(), new Version(term, lastChange)));
             return;
         }
-        answer(request, cell, own ? "own data, since no write is pending" : "own data", out);
+        answer(request, cell, readsOwnWrites ? "own data, since no write is pending" : "own data", out);
     }
 
     private boolean isBehind(Request request) {
-        return request.atLeast().position() > changes;
+        return request.atLeast().position() > lastChange;
     }
 
     private long begin(Request request, Response.@Nullable Done written, Outbox out) {
-        rounds++;
-        open.put(rounds, new Round(request, written));
-        out.setTimer(new PeersLate(rounds), peerNanos);
+        lastRound++;
+        openRounds.put(lastRound, new Round(request, written));
+        out.setTimer(new PeersLate(lastRound), peerNanos);
         out.waits(
                 request.client(), to -> to.word("the answers of all other nodes, or its timeout"));
-        return rounds;
+        return lastRound;
     }
 
-    /** All others have answered, or will not. */
+    /** Ends a round and answers its client, once all other nodes have answered or the timeout has passed. */
     private void finish(long number, Outbox out) {
-        Round round = open.remove(number);
+        Round round = openRounds.remove(number);
         if (round == null) {
             return;
         }
         Request request = round.request;
         if (round.written == null) {
-            answer(request, strongest(round), "the first node with a value", out);
+            answer(request, chooseAnswer(round), "the first node with a value", out);
         } else if (round.cells.size() + 1 >= writeQuorum
                 || !repairs.contains(Repair.WRITE_QUORUM_COUNTS)) {
             if (round.cells.size() + 1 < writeQuorum) {
@@ -361,8 +359,8 @@ final class LabNode implements Node {
         }
     }
 
-    /** In the lab every value has version 1, so the first one counts that is not empty. */
-    private Store.Cell strongest(Round round) {
+    /** The value for a strong read. The lab's code has no versions, so it takes the first non-empty answer, unless that is repaired. */
+    private Store.Cell chooseAnswer(Round round) {
         Store.Cell own = data.get(round.request.command().key());
         if (round.cells.size() + 1 < readQuorum) {
             return own;
@@ -385,13 +383,13 @@ final class LabNode implements Node {
 
     private void answer(Request request, Store.Cell cell, String from, Outbox out) {
         out.note(new Fact.Served(request.client(), request.serial(), to -> to.word(from)));
-        out.reply(request, request.done(cell.value(), cell.version(), new Version(term, changes)));
+        out.reply(request, request.done(cell.value(), cell.version(), new Version(term, lastChange)));
     }
 
     @Override
     public NodeState state() {
         NodeState.Fields fields =
-                new NodeState.Fields().put("changes", changes).put("leader", leader);
+                new NodeState.Fields().put("changes", lastChange).put("leader", leader);
         return new NodeState(
                 leads ? "leader" : "follower",
                 term,

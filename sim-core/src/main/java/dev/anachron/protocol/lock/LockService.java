@@ -90,22 +90,22 @@ final class LockService implements Node {
         for (Durable saved : context.saved()) {
             if (saved instanceof LockRecord.Given given) {
                 lastToken = given.token();
-                Hold hold = hold(given.lock(), given.client(), given.serial());
+                Hold hold = newHold(given.lock(), given.client(), given.serial());
                 hold.given = true; // the client may have got the lock before the restart
                 holds.put(given.lock(), hold);
             } else if (saved instanceof LockRecord.Free free) {
                 holds.remove(free.lock());
             }
         }
-        holds.values().forEach(hold -> out.setTimer(over(hold), leaseNanos));
+        holds.values().forEach(hold -> out.setTimer(expiryTimer(hold), leaseNanos));
     }
 
-    private Hold hold(String lock, NodeId client, long serial) {
+    private Hold newHold(String lock, NodeId client, long serial) {
         long endsNanos = SimTime.plus(LockProtocol.nowNanos(context), leaseNanos);
         return new Hold(lock, client, serial, lastToken, endsNanos);
     }
 
-    private static LeaseOver over(Hold hold) {
+    private static LeaseOver expiryTimer(Hold hold) {
         return new LeaseOver(hold.lock, hold.token);
     }
 
@@ -135,7 +135,7 @@ final class LockService implements Node {
     }
 
     private void onAcquire(Request request, String lock, Outbox out) {
-        Hold held = held(lock, out);
+        Hold held = currentHold(lock, out);
         if (held != null && !held.client.equals(request.client())) {
             out.refuses(
                     request.client(),
@@ -159,10 +159,10 @@ final class LockService implements Node {
     private Hold promise(Request request, String lock, Outbox out) {
         free(lock, Change.RELEASED, out);
         lastToken++;
-        Hold hold = hold(lock, request.client(), request.serial());
+        Hold hold = newHold(lock, request.client(), request.serial());
         holds.put(lock, hold);
         out.save(new LockRecord.Given(lock, hold.client, hold.serial, hold.token));
-        out.setTimer(over(hold), leaseNanos);
+        out.setTimer(expiryTimer(hold), leaseNanos);
         return hold;
     }
 
@@ -198,7 +198,7 @@ final class LockService implements Node {
     }
 
     private void onRelease(Request request, Command.Release release, Outbox out) {
-        Hold held = held(release.key(), out);
+        Hold held = currentHold(release.key(), out);
         boolean holder = held != null && held.token == release.token();
         if (holder || (held != null && LockProtocol.releasesAnyHolder(context))) {
             free(release.key(), Change.RELEASED, out);
@@ -234,11 +234,8 @@ final class LockService implements Node {
 
     // Helpers, in call order
 
-    /**
-     * The current hold on a lock. The clock decides whether it has expired, since a timer may be
-     * late.
-     */
-    private @Nullable Hold held(String lock, Outbox out) {
+    /** The current hold on a lock. The clock decides whether it has expired, since a timer may be late. */
+    private @Nullable Hold currentHold(String lock, Outbox out) {
         Hold hold = holds.get(lock);
         if (hold != null && LockProtocol.nowNanos(context) >= hold.endsNanos) {
             free(lock, Change.EXPIRED, out);
@@ -246,15 +243,15 @@ final class LockService implements Node {
         return holds.get(lock);
     }
 
-    private void free(String lock, Change how, Outbox out) {
+    private void free(String lock, Change change, Outbox out) {
         Hold hold = holds.remove(lock);
         if (hold == null) {
             return;
         }
         out.save(new LockRecord.Free(lock));
-        out.cancelTimer(over(hold));
+        out.cancelTimer(expiryTimer(hold));
         if (hold.given) {
-            out.note(new Fact.Lease(lock, hold.client, hold.token, how));
+            out.note(new Fact.Lease(lock, hold.client, hold.token, change));
         }
     }
 

@@ -134,10 +134,7 @@ final class Storage implements Node {
         }
     }
 
-    /**
-     * Repeats the answer to a change that was executed before. Requests that the client has given
-     * up get none.
-     */
+    /** Repeats the answer to a change that was executed before. Requests that the client has given up get none. */
     private static void repeat(Request request, Response.Done last, Outbox out) {
         if (last.serial() == request.serial()) {
             out.reply(request, request.done(last.value(), last.version(), last.position()));

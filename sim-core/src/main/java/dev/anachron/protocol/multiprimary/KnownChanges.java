@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All changes that a primary knows. Those of each primary arrive in the order of their times. */
+/** Stores all changes that a primary knows, and finds those that another primary lacks. The changes of each primary must be added in order. */
 final class KnownChanges {
     private final List<Change> changes = new ArrayList<>();
 
-    /** By primary, the places of its changes. */
+    /** By primary, the indexes of its changes in {@code changes}. A version's epoch is the number of its primary. */
     private final Map<Long, List<Integer>> places = new TreeMap<>();
 
     void add(Change change) {

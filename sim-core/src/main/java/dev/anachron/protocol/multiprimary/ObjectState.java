@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An object at one primary. Each rule of {@link Conflicts} keeps it in its own way. */
 sealed interface ObjectState permits ObjectState.Replaced, ObjectState.Merged, ReplayLog {
-    /** Takes another change; returns how it relates to the others, or null if it makes no difference. */
+    /** Applies a change; returns whether it replaces the earlier ones ({@code TAKEN}) or joins them ({@code BESIDE}); null if it is ignored. */
     @Nullable
     Holding take(Change change);
 

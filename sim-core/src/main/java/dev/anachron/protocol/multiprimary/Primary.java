@@ -30,10 +30,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One of several primaries: it serves its clients from its own copy, and exchanges changes with the
- * others.
- */
+/** One of several primaries: it serves its clients from its own copy, and exchanges changes with the others. */
 final class Primary implements Node {
     /** Wall clocks are read in microseconds. */
     private static final long TICK_NANOS = SimTime.MICRO;
@@ -48,14 +45,14 @@ final class Primary implements Node {
 
     private VersionVector known = VersionVector.NONE;
     /** By client, the latest change that this primary knows. */
-    private final Map<NodeId, Change> latest = new LinkedHashMap<>();
+    private final Map<NodeId, Change> lastByClient = new LinkedHashMap<>();
 
-    private final long number;
-    private Version last;
-    /** The last time that this primary has used, which may be behind that of its last change. */
-    private long lastId;
-    /** The greatest time of all these changes. */
-    private long greatest;
+    private final long ownNumber;
+    private Version lastOwn;
+    /** The last time that this primary has used. One change may use several, so this can be later than its version. */
+    private long lastOwnTime;
+    /** The greatest time that any known change has used. */
+    private long greatestTime;
 
     /** Time to ask another primary for changes. */
     record ExchangeDue() implements Timer {
@@ -73,8 +70,8 @@ final class Primary implements Node {
         // Ids that follow each other must grow, or a text would not be in the order of its writer.
         this.hybrid = hybrid || conflicts == Conflicts.MERGE;
         this.exchangeNanos = exchangeNanos;
-        this.number = context.nodes().indexOf(context.self()) + 1L;
-        this.last = new Version(number, 0);
+        this.ownNumber = context.nodes().indexOf(context.self()) + 1L;
+        this.lastOwn = new Version(ownNumber, 0);
     }
 
     @Override
@@ -91,14 +88,14 @@ final class Primary implements Node {
 
     private void onRequest(Request request, Outbox out) {
         Command command = request.command();
-        Change same = latest.get(request.client());
+        Change previous = lastByClient.get(request.client());
         if (command.readsOnly()) {
             ObjectState copy = copy(command.key());
             Change newest = copy.last();
             Version version = newest == null ? Version.NONE : newest.version();
             out.note(new Fact.Served(request.client(), request.serial(), Fact.Served.OWN_COPY));
             out.reply(request, request.done(copy.value(), version, version));
-        } else if (same == null || same.serial() < request.serial()) {
+        } else if (previous == null || previous.serial() < request.serial()) {
             Change change = change(request);
             if (change == null) {
                 out.reply(
@@ -122,8 +119,8 @@ final class Primary implements Node {
             }
             context.peers().forEach(peer -> out.send(peer, new Changes(List.of(change))));
             answer(request, change, out);
-        } else if (same.serial() == request.serial()) {
-            answer(request, same, out);
+        } else if (previous.serial() == request.serial()) {
+            answer(request, previous, out);
         }
     }
 
@@ -133,10 +130,7 @@ final class Primary implements Node {
         out.reply(request, request.done(change.answer(), change.version(), change.version()));
     }
 
-    /**
-     * The version from which a change is computed. Null if every primary executes the change on what
-     * it has.
-     */
+    /** The version from which a change is computed. Null if every primary executes the change on what it has. */
     private @Nullable List<Version> madeOf(Command command) {
         Change held = copy(command.key()).last();
         return conflicts == Conflicts.REPLAY || conflicts == Conflicts.MERGE
@@ -147,7 +141,7 @@ final class Primary implements Node {
     /** The change that a request asks for; null if its object is of a type that cannot do that. */
     private @Nullable Change change(Request request) {
         Command command = request.command();
-        Version version = new Version(number, nextTime());
+        Version version = new Version(ownNumber, nextTime());
         ObjectState copy = copy(command.key());
         Value before = copy.value();
         Value after;
@@ -164,7 +158,7 @@ final class Primary implements Node {
         }
         return new Change(
                 version,
-                last,
+                lastOwn,
                 request.client(),
                 request.serial(),
                 command,
@@ -181,7 +175,7 @@ final class Primary implements Node {
      */
     private long nextTime() {
         long wall = context.clock().wallNanos() / TICK_NANOS;
-        return Math.max(wall, (hybrid ? greatest : lastId) + 1);
+        return Math.max(wall, (hybrid ? greatestTime : lastOwnTime) + 1);
     }
 
     // The others
@@ -263,12 +257,12 @@ final class Primary implements Node {
         changes.add(change);
         known = known.with(change.version());
         long lastTime = change.version().position() + change.ids() - 1;
-        greatest = Math.max(greatest, lastTime);
-        if (change.version().epoch() == number) {
-            last = change.version();
-            lastId = lastTime;
+        greatestTime = Math.max(greatestTime, lastTime);
+        if (change.version().epoch() == ownNumber) {
+            lastOwn = change.version();
+            lastOwnTime = lastTime;
         }
-        latest.merge(
+        lastByClient.merge(
                 change.client(), change, (old, now) -> now.serial() > old.serial() ? now : old);
         Fact.Stored.Holding holding =
                 copies.computeIfAbsent(change.key(), _ -> conflicts.newObject()).take(change);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * before the earliest new one. So the many late changes after a partition cost one replay together.
  */
 final class ReplayLog implements ObjectState {
-    /** This many of the latest values are kept. Of older ones, which may be large, only one in this many is. */
+    /** The latest 32 checkpoints are kept, and of the older ones only every 32nd, since values may be large. */
     private static final int RECENT = 32;
 
     private static final Checkpoint START = new Checkpoint(0, Version.NONE, Value.NIL);
@@ -38,12 +38,12 @@ final class ReplayLog implements ObjectState {
     @Override
     public @Nullable Holding take(Change change) {
         RequestId request = new RequestId(change.client(), change.serial());
-        Change asked = byRequest.get(request);
-        if (asked != null) {
-            if (!change.isOlderThan(asked)) {
+        Change sameRequest = byRequest.get(request);
+        if (sameRequest != null) {
+            if (!change.isOlderThan(sameRequest)) {
                 return null;
             }
-            changes.remove(asked.version());
+            changes.remove(sameRequest.version());
         }
         byRequest.put(request, change);
         changes.put(change.version(), change);
@@ -51,8 +51,8 @@ final class ReplayLog implements ObjectState {
         while (!checkpoints.isEmpty() && latest().version.compareTo(change.version()) >= 0) {
             checkpoints.removeLast();
         }
-        // During an upgrade, a version from a primary with another rule does not stand for the
-        // earlier changes.
+        // A change that replaces the whole value comes from a primary with another rule, during an
+        // upgrade. It does not include the earlier changes.
         return changes.lastKey().equals(change.version()) && !change.whole()
                 ? Holding.TAKEN
                 : Holding.BESIDE;

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Section 2.2: an acceptor gives promises and accepts proposals. One promise holds for all instances (section 3). */
+/** The acceptor of Paxos ("Paxos Made Simple", section 2.2): gives promises, accepts proposals, and saves both. One promise covers all instances. */
 final class Acceptor {
     private final Rules rules;
     private long promised = Ballots.NONE;
@@ -74,7 +74,7 @@ final class Acceptor {
         return new Accepted(proposal.at());
     }
 
-    /** A proposal that the acceptor accepts binds it like a promise; otherwise it could go back to a lower ballot. */
+    /** Accepting a proposal also promises its ballot; otherwise the acceptor could later accept a lower one. */
     private void accept(Proposal proposal) {
         promised = Math.max(promised, proposal.ballot());
         accepted.put(proposal.instance(), proposal);

@@ -12,7 +12,7 @@ final class Ballots {
     private final long scale;
     private final long node;
 
-    /** The ballots of the node at this place, from 1; place 0 gives ballots that several nodes can have. */
+    /** Creates the ballots of the node with this position, counted from 1. Position 0 is for a bug in which nodes share ballots. */
     Ballots(int place, int nodes) {
         long enough = 10;
         while (enough <= nodes) {

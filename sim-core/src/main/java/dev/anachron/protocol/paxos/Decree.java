@@ -9,7 +9,7 @@ import dev.anachron.spi.Request;
 
 import org.jspecify.annotations.Nullable;
 
-/** A value that may be chosen (the word is that of "The Part-Time Parliament"). */
+/** A value that Paxos can choose for an instance: a client's command, or a no-op. The word is from Lamport's "The Part-Time Parliament". */
 sealed interface Decree extends Described {
     /** The command of a client's request. */
     static ClientCommand of(Request request) {

@@ -12,7 +12,7 @@ import dev.anachron.spi.SessionStore;
 
 import java.util.function.BiConsumer;
 
-/** Weak reads, and a leader's phase 2, while the disk flushes. */
+/** Says what a Paxos node may do while its disk still flushes: answer weak reads from flushed state and, as leader, send accepts and heartbeats. */
 final class DuringFlush implements ParallelFlush {
     private final Proposer proposer;
     private final SessionStore state;
@@ -33,7 +33,7 @@ final class DuringFlush implements ParallelFlush {
         state.undo().flushed(state.applied());
     }
 
-    /** An instance is chosen only by another acceptor's answer, which this node handles after it has flushed its own. */
+    /** A leader may send before its flush ends. That is safe, since it handles the answers, which choose a value, only after the flush. */
     @Override
     public boolean sendsEarly(Message message) {
         return (message instanceof Accept || message instanceof Heartbeat)

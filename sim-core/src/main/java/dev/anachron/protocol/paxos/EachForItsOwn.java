@@ -84,7 +84,7 @@ final class EachForItsOwn implements Policy {
         context.peers().forEach(peer -> out.send(peer, chosen));
     }
 
-    /** The instance that the proposer is busy with may be decided, by its own proposal or by another one. */
+    /** Moves on to the next command if the proposer's current instance is now decided, by any node's proposal. */
     @Override
     public void onLearned(Outbox out) {
         Role role = proposer.role();

@@ -49,7 +49,7 @@ record OneForAll(
         }
     }
 
-    /** A new leader finishes what others have begun, and fills the gaps between with no-ops. */
+    /** A new leader proposes again the values that acceptors reported, and fills the gaps between them with no-ops. */
     @Override
     public void onMajority(Proposing leader, SortedMap<Long, List<Proposal>> reported, Outbox out) {
         out.cancelTimer(Timeout.ONLY);
@@ -90,7 +90,7 @@ record OneForAll(
         out.setTimer(Tick.ONLY, rules.heartbeatNanos());
     }
 
-    /** A proposal that is open for a whole heartbeat may be lost, or the answers to it. */
+    /** Resends a proposal to the acceptors that have not accepted it for a whole heartbeat, since a message may have been lost. */
     private void sendAgain(Open old, Outbox out) {
         Accept accept = new Accept(old.proposal(), learner.upTo());
         context.peers().stream()

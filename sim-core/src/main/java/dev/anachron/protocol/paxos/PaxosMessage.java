@@ -24,7 +24,7 @@ sealed interface PaxosMessage extends Message {
         return null;
     }
 
-    /** The last proposal stands for all. Without its slot, a log would seem to choose twice. */
+    /** Labels a list of proposals by its last one, with its slot (instance), so that values of different slots do not look like rivals. */
     private static void labelLast(List<Proposal> all, Description to) {
         if (!all.isEmpty()) {
             Proposal last = all.getLast();
@@ -147,7 +147,7 @@ sealed interface PaxosMessage extends Message {
         }
     }
 
-    /** Each of these is chosen. */
+    /** Tells a learner that these proposals are chosen. */
     record Chosen(List<Proposal> proposals) implements PaxosMessage {
         @Override
         public @Nullable Message forged(RandomStream random) {

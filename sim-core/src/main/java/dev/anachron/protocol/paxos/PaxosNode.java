@@ -34,7 +34,7 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A node that is proposer, acceptor and learner at once (section 2.5), and serves clients. */
+/** A Paxos node. It passes each message and timer to its {@link Proposer}, {@link Acceptor} or {@link Learner}, and serves the requests of clients. */
 final class PaxosNode implements Node {
     private static final Described OUTBID = to -> to.word("it had promised a higher ballot");
 
@@ -131,9 +131,7 @@ final class PaxosNode implements Node {
         }
     }
 
-    /**
-     * A leader learns from its own proposals alone. So the instances that it calls chosen were chosen with its ballot.
-     */
+    /** A leader ignores this message. Followers rely on each instance that it reports as chosen having been chosen in its own ballot. */
     private void onChosen(Chosen chosen, Outbox out) {
         if (!proposer.policy().leads()) {
             chosen.proposals().forEach(proposal -> learner.learn(proposal, out));
@@ -143,7 +141,7 @@ final class PaxosNode implements Node {
 
     // Clients
 
-    /** The reason for the answer to a weak read. */
+    /** Describes for the trace how far the node had executed when it answered a weak read. */
     private record AppliedState(Version applied) implements Described {
         @Override
         public void describe(Description to) {

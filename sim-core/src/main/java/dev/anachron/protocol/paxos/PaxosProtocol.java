@@ -20,7 +20,7 @@ import dev.anachron.spi.Timer;
 
 import java.util.List;
 
-/** Paxos as scenarios name it. */
+/** The {@code paxos} protocol: declares its settings, promises and messages, and creates its nodes. */
 public final class PaxosProtocol implements Protocol {
     private static final List<Setting> SETTINGS = List.of(
             Setting.choice(

@@ -41,10 +41,7 @@ final class Proposer {
     private final Learner learner;
     private final Policy policy;
     private Role role = new Idle(null);
-    /**
-     * The proposer's last ballot. A crash makes it forget this, but the acceptor of this node has
-     * promised the ballot and remembers it.
-     */
+    /** The proposer's last ballot. A crash makes it forget this, but the acceptor of this node has promised the ballot and remembers it. */
     private long last;
     /** The highest ballot for which an acceptor has refused this proposer. */
     private long heardOf;
@@ -79,10 +76,7 @@ final class Proposer {
         return open.values();
     }
 
-    /**
-     * The node's role in the paper's words. A distinguished proposer is what other protocols call a
-     * leader.
-     */
+    /** The node's role in the paper's words. A distinguished proposer is what other protocols call a leader. */
     String title() {
         if (role instanceof Idle) {
             return "acceptor";
@@ -97,10 +91,7 @@ final class Proposer {
         return policy.leads() ? RoleKind.LEADER : RoleKind.PROPOSER;
     }
 
-    /**
-     * The ballot with which the node proposes; for an idle node, the highest one that its acceptor has
-     * promised.
-     */
+    /** The ballot with which the node proposes; for an idle node, the highest one that its acceptor has promised. */
     long ballot() {
         if (role instanceof Preparing preparing) {
             return preparing.ballot();

@@ -91,7 +91,7 @@ record Rules(
         return promise.ballot() == ballot || has(Bug.COUNT_STALE_PROMISES);
     }
 
-    /** A refusal is no promise. */
+    /** The answer as the proposer understands it: unchanged, unless a bug turns a refusal into a promise. */
     PaxosMessage understood(PaxosMessage answer) {
         return answer instanceof Refused refused && has(Bug.COUNT_REFUSALS)
                 ? new Promise(refused.ballot(), List.of())

@@ -12,11 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Section 4.3: a checkpoint that a quorum has reached is stable, and the messages before it can be discarded. */
+/** Exchanges and counts the checkpoints of PBFT (section 4.3). A checkpoint that a quorum reports is <i>stable</i>, and older messages are discarded. */
 final class Checkpoints {
     private final Replica replica;
     private final Ordering ordering;
-    /** By number, the digest that each replica reported. */
+    /** By sequence number, the digest of its state that each replica reported. */
     private final SortedMap<Long, Map<NodeId, Long>> digests = new TreeMap<>();
 
     private long stable;
@@ -49,7 +49,7 @@ final class Checkpoints {
         }
     }
 
-    /** Without a stable checkpoint no new numbers are free, so a lost message is sent again. */
+    /** Resends the latest checkpoint. If it were lost, none would become stable, and the primary would run out of sequence numbers. */
     void repeat(Outbox out) {
         if (latest != null) {
             replica.broadcast(latest, out);
@@ -62,7 +62,7 @@ final class Checkpoints {
         }
     }
 
-    /** Returns whether an honest replica has reached the checkpoint. */
+    /** Counts a replica's checkpoint; returns whether f+1 replicas, and so at least one honest one, have reported it. */
     boolean onCheckpoint(NodeId from, Checkpoint checkpoint, Outbox out) {
         return count(from, checkpoint, out) >= replica.rules.oneHonest();
     }
@@ -71,17 +71,17 @@ final class Checkpoints {
         if (checkpoint.number() <= stable) {
             return 0;
         }
-        Map<NodeId, Long> said =
+        Map<NodeId, Long> reported =
                 digests.computeIfAbsent(checkpoint.number(), _ -> new LinkedHashMap<>());
-        said.putIfAbsent(from, checkpoint.digest());
-        long same = Collections.frequency(said.values(), checkpoint.digest());
-        if (same >= replica.rules.quorum() && replica.executed() >= checkpoint.number()) {
+        reported.putIfAbsent(from, checkpoint.digest());
+        long matching = Collections.frequency(reported.values(), checkpoint.digest());
+        if (matching >= replica.rules.quorum() && replica.executed() >= checkpoint.number()) {
             stable = checkpoint.number();
             out.save(new Stable(stable));
             digests.headMap(stable + 1).clear();
             ordering.discard(stable);
             ordering.proposeWaiting(out);
         }
-        return same;
+        return matching;
     }
 }

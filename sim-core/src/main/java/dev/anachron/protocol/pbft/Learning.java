@@ -12,19 +12,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A replica that was down or cut off learns the requests that were decided meanwhile. It believes f+1 equal answers:
- * one of them is honest. This takes the place of the state transfer in sections 4.3 and 4.4.
+ * Lets a replica that was down or cut off ask the others for the requests decided meanwhile. It
+ * believes f+1 equal answers: one of them is honest. This takes the place of the state transfer in
+ * sections 4.3 and 4.4.
  */
 final class Learning {
     private final Replica replica;
     private final Checkpoints checkpoints;
     private final ViewChanges viewChanges;
-    /** By number, the answer of each replica. */
-    private final SortedMap<Long, Map<NodeId, Order>> told = new TreeMap<>();
+    /** By sequence number, the decision that each replica reported. */
+    private final SortedMap<Long, Map<NodeId, Order>> answers = new TreeMap<>();
     /** The highest number that others are known to have decided. */
     private long goal;
 
-    private boolean watching;
+    private boolean timerSet;
 
     Learning(Replica replica, Checkpoints checkpoints, ViewChanges viewChanges) {
         this.replica = replica;
@@ -32,26 +33,26 @@ final class Learning {
         this.viewChanges = viewChanges;
     }
 
-    /** Others have decided this number. The replica usually does so soon, too, and asks them only if it has not after a while. */
+    /** Notes that others have decided this sequence number. The replica asks them only if it has not caught up after a timeout. */
     void heardOf(long number, Outbox out) {
         if (number > replica.executed()) {
             goal = Math.max(goal, number);
-            watch(out);
+            setTimer(out);
         }
     }
 
-    private void watch(Outbox out) {
-        if (!watching) {
-            watching = true;
+    private void setTimer(Outbox out) {
+        if (!timerSet) {
+            timerSet = true;
             out.setTimer(Behind.ONLY, replica.rules.timeoutNanos());
         }
     }
 
     void onBehind(Outbox out) {
-        watching = false;
+        timerSet = false;
         if (replica.executed() < goal) {
             ask(out);
-            watch(out);
+            setTimer(out);
         }
     }
 
@@ -71,16 +72,16 @@ final class Learning {
         long number = known.from();
         for (Order order : known.decided()) {
             if (!replica.knows(number)) {
-                Map<NodeId, Order> said = told.computeIfAbsent(number, _ -> new LinkedHashMap<>());
-                said.put(from, order);
-                long same = said.values().stream().filter(order::equals).count();
+                Map<NodeId, Order> byReplica = answers.computeIfAbsent(number, _ -> new LinkedHashMap<>());
+                byReplica.put(from, order);
+                long same = byReplica.values().stream().filter(order::equals).count();
                 if (same >= replica.rules.oneHonest()) {
                     replica.decide(number, order, out);
                 }
             }
             number++;
         }
-        told.headMap(replica.executed() + 1).clear();
+        answers.headMap(replica.executed() + 1).clear();
         if (known.began() != null) {
             viewChanges.onNewView(from, known.began(), out);
         }

@@ -9,7 +9,7 @@ import dev.anachron.spi.Request;
 
 import org.jspecify.annotations.Nullable;
 
-/** The content of a sequence number: a request or nothing. */
+/** What PBFT agrees on for one sequence number: a client's request, or the null request that fills a gap. */
 sealed interface Order extends Described {
     /** Stands for the order in prepares and commits. No two orders have the same digest. */
     long digest();

@@ -21,8 +21,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Section 4.2, the three phases. Pre-prepare and prepare give each number to one request within a view, even if the
- * primary tells every replica something else. Prepare and commit make sure that later views know of the request.
+ * Runs the three phases of PBFT (section 4.2) for one replica. Pre-prepare and prepare give each
+ * sequence number to one request within a view, even if the primary lies. Commit makes sure that
+ * later views know of the request.
  */
 final class Ordering {
     private final Replica replica;
@@ -37,8 +38,8 @@ final class Ordering {
 
     /** h, the number of the last stable checkpoint. */
     private long lowWaterMark;
-    /** The last number that was given. */
-    private long last;
+    /** The highest sequence number that has been assigned. */
+    private long lastNumber;
     /** By client, the last request that got a number in this view. */
     private final Map<NodeId, Long> numbered = new LinkedHashMap<>();
 
@@ -64,7 +65,7 @@ final class Ordering {
         accepted.values().removeIf(proposal -> proposal.view() != replica.view());
     }
 
-    /** The last condition for a pre-prepare: a liar must not use up the numbers by choosing a very large one. */
+    /** Whether a sequence number is in the allowed window. The window keeps a lying primary from using up all numbers. */
     private boolean isBetweenWaterMarks(long number) {
         return number > lowWaterMark && number <= rules.highWaterMark(lowWaterMark);
     }
@@ -76,11 +77,11 @@ final class Ordering {
         if (hasNumber(request)) {
             return;
         }
-        if (!isBetweenWaterMarks(last + 1)) {
+        if (!isBetweenWaterMarks(lastNumber + 1)) {
             replica.reasons.waitsForNumbers(request, out);
             return;
         }
-        Version at = new Version(replica.view(), last + 1);
+        Version at = new Version(replica.view(), lastNumber + 1);
         Proposal proposal = new Proposal(at, new Order.Asked(request));
         accept(proposal, out);
         replica.broadcast(new PrePrepare(proposal), out);
@@ -133,7 +134,7 @@ final class Ordering {
 
     private void remember(Proposal proposal) {
         accepted.put(proposal.number(), proposal);
-        last = Math.max(last, proposal.number());
+        lastNumber = Math.max(lastNumber, proposal.number());
         if (proposal.order() instanceof Order.Asked asked) {
             numbered.merge(asked.client(), asked.serial(), Math::max);
         }
@@ -150,15 +151,15 @@ final class Ordering {
         }
     }
 
-    /** Returns whether an honest replica has sent such a commit. */
+    /** Counts a commit; returns whether f+1 replicas, and so at least one honest one, have sent an equal commit. */
     boolean onCommit(NodeId from, Commit commit, Outbox out) {
         if (!isBetweenWaterMarks(commit.at().position())) {
             return false;
         }
-        Votes said = votes(commit.at());
-        said.commits.putIfAbsent(from, commit.digest());
+        Votes received = votes(commit.at());
+        received.commits.putIfAbsent(from, commit.digest());
         advance(commit.at(), out);
-        return Collections.frequency(said.commits.values(), commit.digest()) >= rules.oneHonest();
+        return Collections.frequency(received.commits.values(), commit.digest()) >= rules.oneHonest();
     }
 
     private Votes votes(Version at) {
@@ -219,11 +220,11 @@ final class Ordering {
         List<Open> open = new ArrayList<>();
         for (Proposal proposal : accepted.values()) {
             if (!replica.knows(proposal.number())) {
-                Votes said = votes(proposal.at());
+                Votes received = votes(proposal.at());
                 open.add(new Open(
                         proposal,
-                        List.copyOf(said.prepares.keySet()),
-                        List.copyOf(said.commits.keySet())));
+                        List.copyOf(received.prepares.keySet()),
+                        List.copyOf(received.commits.keySet())));
             }
         }
         return open;
@@ -233,17 +234,17 @@ final class Ordering {
 
     // From one view to the next: section 4.4
 
-    /** P: the requests that a quorum may have decided, as far as this replica knows. */
+    /** The proposals that have prepared here (the paper's set P), which a view change must report. */
     List<Proposal> certificates() {
         return rules.certificates(prepared.values());
     }
 
-    /** O: the new primary's first proposals go through all phases again. No request is executed twice. */
+    /** Starts a new view with its first proposals (the paper's set O), which go through all phases again. */
     void begin(List<Proposal> proposals, long stable, Outbox out) {
         accepted.clear();
         numbered.clear();
         votes.keySet().removeIf(at -> at.epoch() < replica.view());
-        last = Math.max(stable, replica.executed());
+        lastNumber = Math.max(stable, replica.executed());
         for (Proposal proposal : proposals) {
             if (replica.leads()) {
                 accept(proposal, out);

@@ -22,7 +22,7 @@ sealed interface PbftDurable extends Durable
         }
     }
 
-    /** The proposal that the replica accepted there has prepared. */
+    /** The proposal with this view and sequence number has prepared at this replica. */
     record Prepared(Version at) implements PbftDurable {
         @Override
         public void describe(Description to) {

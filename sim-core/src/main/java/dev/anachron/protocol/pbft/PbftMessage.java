@@ -10,10 +10,7 @@ import dev.anachron.spi.Request;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The messages between replicas. Clients sign their requests, so a liar cannot invent one. It can only claim that
- * there was none.
- */
+/** The messages between replicas. Clients sign their requests, so a liar cannot invent one. It can only claim that there was none. */
 sealed interface PbftMessage extends Message {
     /** The content that a liar claims for a number. */
     Order LIE = Order.Nothing.ONLY;

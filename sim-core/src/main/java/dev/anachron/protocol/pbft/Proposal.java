@@ -4,10 +4,11 @@ import dev.anachron.base.Description;
 import dev.anachron.base.Version;
 
 /**
- * The order that a primary proposes for a sequence number. On disk, the replica has accepted it.
+ * A primary's proposal to give a sequence number to a request. A replica saves the proposal to its
+ * disk when it accepts it.
  *
  * @param at the sequence number and the view, written {@code 5@2}
- * @param order the order for this number
+ * @param order the proposed request, or the null request
  */
 record Proposal(Version at, Order order) implements PbftDurable {
     long view() {

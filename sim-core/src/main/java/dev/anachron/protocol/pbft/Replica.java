@@ -27,8 +27,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The state that all parts of the protocol share: the current view, the decided requests and their effect, and the
- * clients that wait. {@link Ordering}, {@link Checkpoints}, {@link ViewChanges} and {@link Learning} work on it.
+ * The state that all parts of a PBFT replica share: its view, the decided requests, and the waiting
+ * clients. It also executes decided requests in order, answers clients, and starts and stops the
+ * {@link ViewTimer}.
  */
 final class Replica {
     final NodeContext context;
@@ -37,7 +38,7 @@ final class Replica {
 
     private long view;
     /** False between the replica's view change and the new view. */
-    private boolean begun = true;
+    private boolean viewBegun = true;
 
     /** By sequence number. */
     private final SortedMap<Long, Order> decided = new TreeMap<>();
@@ -63,7 +64,7 @@ final class Replica {
         for (Durable durable : context.saved()) {
             if (durable instanceof View saved) {
                 view = saved.number();
-                begun = saved.begun();
+                viewBegun = saved.begun();
             } else if (durable instanceof Decided saved) {
                 decided.put(saved.number(), saved.order());
             }
@@ -93,7 +94,7 @@ final class Replica {
     }
 
     boolean hasBegun() {
-        return begun;
+        return viewBegun;
     }
 
     NodeId primary() {
@@ -109,7 +110,7 @@ final class Replica {
     }
 
     boolean leads() {
-        return begun && primary().equals(self());
+        return viewBegun && primary().equals(self());
     }
 
     /** Section 4.4: the replica leaves its view and waits for a later one. */
@@ -134,8 +135,8 @@ final class Replica {
 
     private void enter(long next, boolean begins, Outbox out) {
         view = next;
-        begun = begins;
-        out.save(new View(view, begun));
+        viewBegun = begins;
+        out.save(new View(view, viewBegun));
         noteRole(out);
     }
 
@@ -226,7 +227,7 @@ final class Replica {
             return; // this request is not executed yet
         }
         Waiting waited = waiting.remove(request.client());
-        if (waited != null && begun && timer.onExecuted(request.client(), waited.sinceNanos())) {
+        if (waited != null && viewBegun && timer.onExecuted(request.client(), waited.sinceNanos())) {
             if (!timer.runsFor(request.client())) {
                 reasons.restartsTimer(out);
             }
@@ -262,7 +263,7 @@ final class Replica {
     // The timer
 
     private void startTimerIfWaiting(Outbox out) {
-        if (begun && !timer.isRunning() && !waiting.isEmpty()) {
+        if (viewBegun && !timer.isRunning() && !waiting.isEmpty()) {
             timer.start(firstWaiting(), out);
         }
     }
@@ -273,7 +274,7 @@ final class Replica {
 
     /** Section 4.5.2: the new primary gets its time as soon as it can begin. */
     void startTimerForNewView(Outbox out) {
-        if (!begun && !timer.isRunning()) {
+        if (!viewBegun && !timer.isRunning()) {
             timer.start(null, out);
         }
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules of the paper that a scenario can break: one method each, with its known mistake.
  *
- * @param replicas n
+ * @param replicas n, the number of replicas
  * @param timeoutNanos T, the time in which a request should be executed
  * @param checkpointEvery the number of requests between two checkpoints
  * @param bugs the broken rules
@@ -74,10 +74,7 @@ record Rules(int replicas, long timeoutNanos, long checkpointEvery, Set<Bug> bug
         return number % checkpointEvery == 0;
     }
 
-    /**
-     * H = h + k. The paper suggests a k of two checkpoints, so that replicas need not wait for one to become
-     * stable.
-     */
+    /** H = h + k. The paper suggests a k of two checkpoints, so that replicas need not wait for one to become stable. */
     long highWaterMark(long low) {
         return low + 2 * checkpointEvery;
     }
@@ -106,7 +103,7 @@ record Rules(int replicas, long timeoutNanos, long checkpointEvery, Set<Bug> bug
         return timeoutNanos / 2;
     }
 
-    /** After T has passed in vain, the next view gets 2T. */
+    /** Doubles the timeout for the next view, up to a limit. */
     long longer(long timeoutNanos) {
         return has(Bug.SAME_TIMEOUT)
                 ? timeoutNanos

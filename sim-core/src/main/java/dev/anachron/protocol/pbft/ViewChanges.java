@@ -17,13 +17,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Section 4.4: replicas replace a primary that does not do its work, or lies, by the next one. */
+/** Runs the view changes of PBFT (section 4.4), by which replicas replace a silent or lying primary with the next one. */
 final class ViewChanges {
     private final Replica replica;
     private final Ordering ordering;
     private final Checkpoints checkpoints;
     /** By view, the view changes for it and their senders. */
-    private final SortedMap<Long, SortedMap<NodeId, ViewChange>> wanted = new TreeMap<>();
+    private final SortedMap<Long, SortedMap<NodeId, ViewChange>> requested = new TreeMap<>();
     /** The start of the latest view that it knows; null in the first view. */
     private @Nullable NewView latest;
 
@@ -47,11 +47,11 @@ final class ViewChanges {
 
     /** The replicas that want the view that this one waits for. */
     Set<NodeId> inFavour() {
-        return wanted(replica.view()).keySet();
+        return requestsFor(replica.view()).keySet();
     }
 
-    private Map<NodeId, ViewChange> wanted(long view) {
-        return wanted.computeIfAbsent(view, _ -> new TreeMap<>());
+    private Map<NodeId, ViewChange> requestsFor(long view) {
+        return requested.computeIfAbsent(view, _ -> new TreeMap<>());
     }
 
     /** A request was not executed in time, or the new primary has not begun in time. */
@@ -61,20 +61,20 @@ final class ViewChanges {
 
     private void changeTo(long view, Outbox out) {
         replica.await(view, out);
-        tell(out);
+        sendViewChange(out);
     }
 
     /** The paper omits how lost messages are sent again (section 4). */
     void onRepeat(Outbox out) {
         out.setTimer(Repeat.ONLY, replica.rules.repeatNanos());
         checkpoints.repeat(out);
-        tell(out);
+        sendViewChange(out);
     }
 
-    private void tell(Outbox out) {
+    private void sendViewChange(Outbox out) {
         ViewChange own =
                 new ViewChange(replica.view(), checkpoints.stable(), ordering.certificates());
-        wanted(replica.view()).put(replica.self(), own);
+        requestsFor(replica.view()).put(replica.self(), own);
         replica.broadcast(own, out);
         proceed(out);
         if (!replica.hasBegun()) {
@@ -93,36 +93,37 @@ final class ViewChanges {
             }
             return;
         }
-        wanted(change.view()).put(from, change);
+        requestsFor(change.view()).put(from, change);
         join(out);
         proceed(out);
     }
 
     /**
-     * Section 4.5.2, the second means: f+1 replicas want later views, one of them is honest, and this replica joins
-     * them before its own timer expires. The paper takes the smallest of these views, and may have to do so several
-     * times; this is where that ends.
+     * Section 4.5.2: if f+1 replicas want later views, one of them is honest, so this replica joins
+     * them before its own timer expires. It goes straight to the highest view that f+1 replicas
+     * have reached.
      */
     private void join(Outbox out) {
         List<Long> latestFirst = latestWanted().values().stream()
                 .sorted(Comparator.reverseOrder())
                 .toList();
-        int honest = replica.rules.oneHonest() - 1;
-        if (latestFirst.size() > honest && latestFirst.get(honest) > replica.view()) {
-            changeTo(latestFirst.get(honest), out);
+        int lastOfFPlusOne = replica.rules.oneHonest() - 1;
+        if (latestFirst.size() > lastOfFPlusOne && latestFirst.get(lastOfFPlusOne) > replica.view()) {
+            changeTo(latestFirst.get(lastOfFPlusOne), out);
         }
     }
 
     /** By replica, the latest view that it has asked for. */
     private Map<NodeId, Long> latestWanted() {
         Map<NodeId, Long> views = new LinkedHashMap<>();
-        wanted.forEach((view, changes) -> changes.keySet().forEach(node -> views.put(node, view)));
+        requested.forEach((view, changes) -> changes.keySet().forEach(node -> views.put(node, view)));
         return views;
     }
 
     /**
-     * Section 4.5.2, the first means: the timer for the new view starts when 2f+1 replicas want that view. Those that
-     * have already gone further count, too, since their earlier view change may have been lost.
+     * Section 4.5.2: the timer for the new view starts when 2f+1 replicas want that view. Those
+     * that have already gone further count, too, since their earlier view change may have been
+     * lost.
      */
     private void proceed(Outbox out) {
         long ready = latestWanted().values().stream()
@@ -142,38 +143,38 @@ final class ViewChanges {
             return;
         }
         List<Vote> votes = new ArrayList<>();
-        wanted(view).forEach((node, change) -> votes.add(new Vote(node, change)));
-        NewView begins = new NewView(view, votes, proposals(view, votes));
-        replica.broadcast(begins, out);
-        begin(begins, out);
+        requestsFor(view).forEach((node, change) -> votes.add(new Vote(node, change)));
+        NewView newView = new NewView(view, votes, proposals(view, votes));
+        replica.broadcast(newView, out);
+        begin(newView, out);
     }
 
     /** Any replica may pass a new view on: the view changes in it prove it. */
-    void onNewView(NodeId from, NewView begins, Outbox out) {
-        boolean news = begins.view() > replica.view()
-                || (begins.view() == replica.view() && !replica.hasBegun());
-        if (news && follows(begins)) {
-            begin(begins, out);
-        } else if (news) {
+    void onNewView(NodeId from, NewView newView, Outbox out) {
+        boolean isLater = newView.view() > replica.view()
+                || (newView.view() == replica.view() && !replica.hasBegun());
+        if (isLater && isValid(newView)) {
+            begin(newView, out);
+        } else if (isLater) {
             replica.reasons.refusesNewView(from, out);
         }
     }
 
-    private boolean follows(NewView begins) {
-        long voters = begins.votes().stream()
-                .filter(vote -> vote.change().view() == begins.view())
+    private boolean isValid(NewView newView) {
+        long voters = newView.votes().stream()
+                .filter(vote -> vote.change().view() == newView.view())
                 .map(Vote::replica)
                 .distinct()
                 .count();
         return voters >= replica.rules.quorum()
-                && begins.proposals().equals(proposals(begins.view(), begins.votes()));
+                && newView.proposals().equals(proposals(newView.view(), newView.votes()));
     }
 
-    private void begin(NewView begins, Outbox out) {
-        latest = begins;
-        wanted.headMap(begins.view() + 1).clear();
-        replica.begin(begins.view(), out);
-        ordering.begin(begins.proposals(), stable(begins.votes()), out);
+    private void begin(NewView newView, Outbox out) {
+        latest = newView;
+        requested.headMap(newView.view() + 1).clear();
+        replica.begin(newView.view(), out);
+        ordering.begin(newView.proposals(), stable(newView.votes()), out);
     }
 
     /** <i>min-s</i>: the latest stable checkpoint in the view changes. */

@@ -15,14 +15,14 @@ final class ViewTimer {
     private final Rules rules;
     private final LocalClock clock;
 
-    /** T. */
+    /** The current timeout, which the paper calls T. */
     private long timeoutNanos;
 
     private boolean running;
     /** The client whose request the timer runs for; null while it runs for a new view. */
     private @Nullable NodeId awaited;
     /** Whether the current view has executed a request that a client waited for. */
-    private boolean fruitful = true;
+    private boolean madeProgress = true;
 
     ViewTimer(Rules rules, LocalClock clock) {
         this.rules = rules;
@@ -63,7 +63,7 @@ final class ViewTimer {
         if (clock.nowNanos() - sinceNanos < rules.timeoutNanos()) {
             timeoutNanos = rules.timeoutNanos();
         }
-        fruitful = true;
+        madeProgress = true;
         return running && rules.stopsTimer(client, awaited);
     }
 
@@ -73,9 +73,9 @@ final class ViewTimer {
      */
     void giveUpView(Outbox out) {
         stop(out);
-        if (!fruitful) {
+        if (!madeProgress) {
             timeoutNanos = rules.longer(timeoutNanos);
         }
-        fruitful = false;
+        madeProgress = false;
     }
 }
