@@ -39,7 +39,7 @@ public enum Cue {
         return this == SENT || this == RECEIVED;
     }
 
-    /** The cue that a fact gives; null for none. */
+    /** The kind of event that a node's fact reports; null if no fault can wait for it. */
     public static @Nullable Cue of(Fact fact) {
         return switch (fact) {
             case Fact.Append _, Fact.Accepted _ -> APPEND;

@@ -6,12 +6,12 @@ import dev.anachron.trace.FaultType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A fault. It is an immutable value; its {@link Strike} has the state while it lasts. */
+/** A failure that a scenario injects, such as a crash or a partition. It is an immutable value; each injection returns a {@link Strike} that can heal. */
 public interface Fault {
     /** Begins the fault, and resolves its targets. */
     Strike inject(World world);
 
-    /** What the fault does. */
+    /** The category of the fault, for reports and stories. */
     default FaultType type() {
         return FaultType.OTHER;
     }
@@ -31,7 +31,7 @@ public interface Fault {
         return usualFailureModes(type());
     }
 
-    /** The failures that faults of a type cause. If the type does not settle that, they may cause any. */
+    /** The failures that faults of a type usually cause; all failures if the type is too general to say. */
     static List<FailureMode> usualFailureModes(FaultType type) {
         return switch (type) {
             case PARTITION, LOSS -> List.of(FailureMode.LOSS);
@@ -87,10 +87,7 @@ public interface Fault {
                     label, narration.began(), narration.ended(), narration.falsifies()));
         }
 
-        /**
-         * A strike that only stops or starts processes. The trace has these changes, so it needs no
-         * sentence.
-         */
+        /** A strike that only stops or starts processes. The trace has these changes, so it needs no sentence. */
         public Strike withoutSentences() {
             return withSentences("", "");
         }

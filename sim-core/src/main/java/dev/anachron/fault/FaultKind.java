@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A kind of fault in scenarios.
+ * Describes one kind of fault for the scenario loader and the manual: its YAML key, its settings,
+ * and the factory that creates it.
  *
  * @param name the key in YAML, for example {@code partition}
  * @param summary a description in one sentence
@@ -33,17 +34,11 @@ public record FaultKind(
         TARGETS,
         /** Targets that may include clients; or a map with the targets under {@code on:}. */
         PARTIES,
-        /**
-         * A list of groups of targets; or {@code from:} and {@code to:}, for one direction; or a shape by
-         * its name; or single {@code links:}.
-         */
+        /** A list of groups of targets; or {@code from:} and {@code to:}, for one direction; or a shape by its name; or single {@code links:}. */
         GROUPS,
         /** A map with the targets under {@code on:}, and settings. */
         ON_TARGETS,
-        /**
-         * A map with the targets under {@code on:}, and optionally other nodes or clients under
-         * {@code to:}.
-         */
+        /** A map with the targets under {@code on:}, and optionally other nodes or clients under {@code to:}. */
         ON_TARGETS_TO,
         /** A map of settings and of conditions for messages. */
         LINKS,
@@ -71,8 +66,8 @@ public record FaultKind(
             Filter filter,
             List<Topology.Link> links,
             String shape) {
-        private static final Settings NONE = Settings.of(Collections.emptyMap());
-        private static final Filter NOTHING = Filter.between(List.of(), List.of());
+        private static final Settings NO_SETTINGS = Settings.of(Collections.emptyMap());
+        private static final Filter NO_FILTER = Filter.between(List.of(), List.of());
 
         /** The first group, which most shapes use for their targets. */
         public List<String> targets() {
@@ -81,24 +76,24 @@ public record FaultKind(
 
         /** Targets with settings. */
         public static Arguments on(List<String> targets, Settings settings) {
-            return new Arguments(List.of(targets), false, settings, NOTHING, List.of(), "");
+            return new Arguments(List.of(targets), false, settings, NO_FILTER, List.of(), "");
         }
 
         /** Targets and other nodes or clients; the second list is empty if none are named. */
         public static Arguments onTo(List<String> targets, List<String> to, Settings settings) {
-            return new Arguments(List.of(targets, to), false, settings, NOTHING, List.of(), "");
+            return new Arguments(List.of(targets, to), false, settings, NO_FILTER, List.of(), "");
         }
 
         public static Arguments groups(List<List<String>> groups, boolean oneWay) {
-            return new Arguments(groups, oneWay, NONE, NOTHING, List.of(), "");
+            return new Arguments(groups, oneWay, NO_SETTINGS, NO_FILTER, List.of(), "");
         }
 
         public static Arguments shape(String shape) {
-            return new Arguments(List.of(), false, NONE, NOTHING, List.of(), shape);
+            return new Arguments(List.of(), false, NO_SETTINGS, NO_FILTER, List.of(), shape);
         }
 
         public static Arguments links(List<Topology.Link> links) {
-            return new Arguments(List.of(), false, NONE, NOTHING, links, "");
+            return new Arguments(List.of(), false, NO_SETTINGS, NO_FILTER, links, "");
         }
 
         public static Arguments messages(Filter filter, Settings settings) {

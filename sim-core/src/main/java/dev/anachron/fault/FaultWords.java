@@ -9,7 +9,7 @@ import dev.anachron.base.SimTime;
 
 import java.util.List;
 
-/** Parties, times and shares in the labels of faults. */
+/** Formats parties, times and shares for the labels and sentences of faults. */
 public final class FaultWords {
     private static final int LISTED_AT_MOST = 6;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Resolves the targets in a scenario to parties when a fault strikes. */
+/** Defines the words with which a scenario names a fault's targets, such as {@code leader} or {@code others}, and resolves them to nodes and clients. */
 public final class Targets {
     /** Every node that no other group of the same fault names. */
     public static final String OTHERS = "others";
@@ -22,7 +22,7 @@ public final class Targets {
     /** The words for all live nodes that do not lead. */
     public static final List<String> FOLLOWERS = List.of("followers", "backups");
 
-    /** The words for nodes that each strike draws. */
+    /** The words for nodes that are drawn at random each time the fault strikes. */
     public static final List<String> RANDOM = List.of("one", "minority", "majority");
 
     /** The word for all clients. */
@@ -42,24 +42,21 @@ public final class Targets {
             "backups",
             CLIENTS);
 
-    /**
-     * The words that mean a single node of a group. If there are several groups, the word must name
-     * one.
-     */
+    /** The words that mean a single node of a group. If there are several groups, the word must name one. */
     public static final List<String> LEADERS = List.of("leader", "primary");
 
-    private static final String IN = ":";
+    private static final String SHARD_SEPARATOR = ":";
 
     private Targets() {}
 
     /** The word for a role among the nodes of a shard: {@code leader:s2}. */
     public static String of(String role, String shard) {
-        return role + IN + shard;
+        return role + SHARD_SEPARATOR + shard;
     }
 
     /** The word without the shard that it may name. */
     public static String role(String word) {
-        int colon = word.indexOf(IN);
+        int colon = word.indexOf(SHARD_SEPARATOR);
         return colon < 0 ? word : word.substring(0, colon);
     }
 
@@ -71,7 +68,7 @@ public final class Targets {
 
     /** The shard that a word names; empty for none. */
     public static String shard(String word) {
-        return word.substring(Math.min(word.length(), role(word).length() + IN.length()));
+        return word.substring(Math.min(word.length(), role(word).length() + SHARD_SEPARATOR.length()));
     }
 
     /** The parties of one group, without repetition. */

@@ -9,10 +9,7 @@ import dev.anachron.spi.Administer;
 
 import java.util.List;
 
-/**
- * A fault's access to the simulated world while it strikes and heals. Every change is counted as
- * its effect.
- */
+/** All that a fault can do to a simulation: resolve targets, install link rules, and crash, pause or slow nodes. Changes count as the fault's effects. */
 public interface World {
     /**
      * The nodes and clients that a word means at this moment. A name stands for itself.
@@ -26,7 +23,7 @@ public interface World {
      */
     List<NodeId> resolve(String target);
 
-    /** The word for a role in the shard of this node. */
+    /** The target word for a role in this node's shard, such as {@code leader:s2}. */
     String beside(NodeId node, String role);
 
     /** Every node of the cluster, in the scenario's order. */
@@ -64,10 +61,7 @@ public interface World {
     /** Stops a machine: as {@link #crash}, and all data that was not flushed is lost, too. */
     void powerCut(NodeId node);
 
-    /**
-     * Starts a crashed process from its disk, even if another fault crashed it. Does nothing if it
-     * is up.
-     */
+    /** Starts a crashed process from its disk, even if another fault crashed it. Does nothing if it is up. */
     void restart(NodeId node);
 
     /** Ends this fault's crash. The process starts again unless another crash keeps it down. */
@@ -83,10 +77,7 @@ public interface World {
     /** Freezes a process: its messages wait, and its timers fire late. Its clock continues. */
     void pause(NodeId node);
 
-    /**
-     * Freezes a process in the middle of its next handler, after its decisions and before their
-     * effects.
-     */
+    /** Freezes a process in the middle of its next handler, after its decisions and before their effects. */
     void pauseWithinHandler(NodeId node);
 
     /** Ends this fault's pause, even if it has not begun. Overdue timers run before or after the waiting messages. */

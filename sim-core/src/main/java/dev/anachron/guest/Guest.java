@@ -2,18 +2,15 @@ package dev.anachron.guest;
 
 import java.util.List;
 
-/**
- * A program at work as one node. It works while {@link #untilQuiet} is called, and then waits: for a line, or for a
- * moment of virtual time.
- */
+/** An external program that runs as one node. The simulation feeds it input lines and virtual time. It runs only during {@link #untilQuiet}. */
 public interface Guest {
-    /** The monotonic clocks of programs begin here: some programs take 0 for no time at all. */
+    /** The first reading of a program's monotonic clock. It is not 0, since some programs take 0 to mean "no time set". */
     long UP_NANOS = 1_000_000_000_000L;
 
     /** The wall clocks of programs begin at 2020-01-01, 00:00 UTC. */
     long EPOCH_NANOS = 1_577_836_800_000_000_000L;
 
-    /** Both clocks of the program show this, in nanoseconds since the start of the run, until they are set again. */
+    /** Sets the program's two clocks, in nanoseconds since the start of the run. They stand still until the next call. */
     void setClocks(long monotonicNanos, long wallNanos);
 
     /** Ends all waits whose moment has come. */
@@ -36,15 +33,15 @@ public interface Guest {
     /** The beginning of a line that it has not ended yet; empty if there is none. */
     String unfinished();
 
-    /** When the program goes on by itself, by its monotonic clock; {@link Long#MAX_VALUE} for never. */
+    /** When the program's next timed wait ends, by its monotonic clock; {@link Long#MAX_VALUE} for never. */
     long wakesAtNanos();
 
     /** Whether the program waits by the machine's clock, which the simulation does not know. */
     boolean keepsTime();
 
-    /** Whether the program can no longer write, although it goes on. This may be slow to find out. */
+    /** Whether the program still runs but can no longer write its output. This check may be slow. */
     boolean isMute();
 
-    /** Ends it, at whatever it is. */
+    /** Stops the program at once. */
     void end();
 }

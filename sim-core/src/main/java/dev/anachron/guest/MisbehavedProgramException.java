@@ -4,7 +4,7 @@ package dev.anachron.guest;
 public final class MisbehavedProgramException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** With what it did. */
+    /** Takes a message that says what the program did wrong. */
     public MisbehavedProgramException(String message) {
         super(message);
     }

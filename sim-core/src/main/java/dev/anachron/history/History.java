@@ -101,15 +101,15 @@ public record History(
     /** The operations on each object, in alphabetical order of objects. */
     public SortedMap<String, History> byKey() {
         Map<String, List<Operation>> operationsOf = new LinkedHashMap<>();
-        String last = "";
-        List<Operation> ofLast = new ArrayList<>();
+        String lastKey = "";
+        List<Operation> ofLastKey = new ArrayList<>();
         for (Operation operation : operations) {
             String key = operation.command().key();
-            if (!key.equals(last) || ofLast.isEmpty()) {
-                last = key;
-                ofLast = operationsOf.computeIfAbsent(key, _ -> new ArrayList<>());
+            if (!key.equals(lastKey) || ofLastKey.isEmpty()) {
+                lastKey = key;
+                ofLastKey = operationsOf.computeIfAbsent(key, _ -> new ArrayList<>());
             }
-            ofLast.add(operation);
+            ofLastKey.add(operation);
         }
         SortedMap<String, History> byKey = new TreeMap<>();
         operationsOf.forEach((key, ofKey) -> byKey.put(key, with(ofKey)));
@@ -126,7 +126,7 @@ public record History(
         return byClient;
     }
 
-    /** Whether the operation came after the healing and the wait. */
+    /** Whether the operation is one of the final reads, which run after all faults have healed. */
     public boolean isFinal(Operation operation) {
         return operation.invokedNanos() >= circumstances.finalReadsNanos();
     }
@@ -136,9 +136,12 @@ public record History(
         return operations.stream().filter(o -> o.ok() && o.isRead());
     }
 
-    /** The last operation of a write's client on the same object whose version this context of the write covers, and such ones that overlap it. */
+    /**
+     * The operations from which a write got its version vector: the client's last earlier one on
+     * the object that the vector covers, and any that overlap it.
+     */
     public List<Operation> sourcesOf(VersionVector context, Operation write) {
-        List<Operation> all = operations().subList(0, write.id()).stream()
+        List<Operation> covered = operations().subList(0, write.id()).stream()
                 .filter(operation -> operation.ok()
                         && operation.client().owner().equals(write.client().owner())
                         && operation.command().key().equals(write.command().key())
@@ -146,8 +149,8 @@ public record History(
                         && !operation.version().equals(Version.NONE)
                         && context.covers(operation.version()))
                 .toList();
-        return all.stream()
-                .filter(operation -> !operation.precedes(all.getLast()))
+        return covered.stream()
+                .filter(operation -> !operation.precedes(covered.getLast()))
                 .toList();
     }
 }

@@ -38,7 +38,7 @@ public record Operation(
         Version version,
         Version position,
         @Nullable NodeId servedBy) {
-    /** The process of operations that only give objects the contents that they had before the history. */
+    /** The process number of artificial operations that set the initial values of objects. */
     public static final int BEFORE_ALL = -1;
 
     /** The time from invocation to return, which only has a meaning for {@link Outcome#OK}. */
@@ -54,23 +54,18 @@ public record Operation(
         return command instanceof Command.Read;
     }
 
-    /**
-     * The latest time at which it can have taken effect; {@link SimTime#NEVER} if the outcome is
-     * unknown.
-     */
+    /** The latest time at which it can have taken effect; {@link SimTime#NEVER} if the outcome is unknown. */
     public long latestEffectNanos() {
         return outcome == Outcome.INFO ? SimTime.NEVER : returnedNanos;
     }
 
-    /**
-     * Whether it ended before the other one began. Operations of one connection are always in order.
-     */
+    /** Whether it ended before the other one began. Operations of one connection are always in order. */
     public boolean precedes(Operation other) {
-        boolean met = returnedNanos == other.invokedNanos
+        boolean backToBack = returnedNanos == other.invokedNanos
                 && outcome != Outcome.INFO
                 && client.equals(other.client)
                 && id < other.id;
-        return met || latestEffectNanos() < other.invokedNanos;
+        return backToBack || latestEffectNanos() < other.invokedNanos;
     }
 
     /** Whether one client made both, over whichever of its connections. */

@@ -11,10 +11,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Finds and separates the operations that one client has under way at once. Operations of one
- * connection never count as overlapping.
- */
+/** Finds and separates the operations that one client has under way at once. Operations of one connection never count as overlapping. */
 public final class Overlaps {
     private Overlaps() {}
 
@@ -47,7 +44,7 @@ public final class Overlaps {
         return overlapping;
     }
 
-    /** Without the operations that overlap one which is earlier in the list and stays. */
+    /** The operations that remain if each one that overlaps an earlier remaining one is dropped. */
     public static List<Operation> apart(List<Operation> operations) {
         Map<Integer, Integer> rows = rows(operations, 1);
         return operations.stream()
@@ -56,25 +53,26 @@ public final class Overlaps {
     }
 
     /**
-     * For the number of each operation, the first row of its client in which it overlaps no other, from 0.
+     * Assigns each client's operations to rows, so that none overlap within a row. Maps the id of
+     * an operation to its row, counted from 0.
      *
      * @param operations those that are earlier in the list choose first
-     * @param most an operation that fits into none of this many rows gets none
+     * @param maxRows an operation that fits into none of this many rows gets none
      */
-    public static Map<Integer, Integer> rows(List<Operation> operations, int most) {
+    public static Map<Integer, Integer> rows(List<Operation> operations, int maxRows) {
         Map<Integer, Integer> rows = new LinkedHashMap<>();
         Map<NodeId, List<NavigableMap<Long, Operation>>> byClient = new LinkedHashMap<>();
         for (Operation operation : operations) {
-            List<NavigableMap<Long, Operation>> own =
+            List<NavigableMap<Long, Operation>> clientRows =
                     byClient.computeIfAbsent(operation.client().owner(), _ -> new ArrayList<>());
-            for (int row = 0; row < most && !rows.containsKey(operation.id()); row++) {
-                if (row == own.size()) {
-                    own.add(new TreeMap<>());
+            for (int row = 0; row < maxRows && !rows.containsKey(operation.id()); row++) {
+                if (row == clientRows.size()) {
+                    clientRows.add(new TreeMap<>());
                 }
                 Map.Entry<Long, Operation> before =
-                        own.get(row).lowerEntry(operation.returnedNanos());
+                        clientRows.get(row).lowerEntry(operation.returnedNanos());
                 if (before == null || !between(before.getValue(), operation)) {
-                    own.get(row).put(operation.invokedNanos(), operation);
+                    clientRows.get(row).put(operation.invokedNanos(), operation);
                     rows.put(operation.id(), row);
                 }
             }

@@ -11,8 +11,9 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * The beginning or the answer of an operation. A checker that judges at beginnings and learns from
- * answers follows {@link Operation#precedesInSession}, however many operations overlap.
+ * The beginning or the answer of an operation. {@link #byClient} lists these steps in the order in
+ * which a client saw them, so that a checker of session guarantees can compare each operation with
+ * the answers that its client already had.
  *
  * @param place the operation's index in the list that was given
  * @param answer whether the client gets the answer now; otherwise the operation begins

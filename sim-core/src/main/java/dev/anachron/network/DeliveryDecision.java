@@ -2,10 +2,7 @@ package dev.anachron.network;
 
 import dev.anachron.spi.Message;
 
-/**
- * The effects of a rule on a message. After an effect, the rules that were installed later still
- * apply, unless the message was dropped, held or spared.
- */
+/** The effects of a rule on a message. After an effect, the rules that were installed later still apply, unless the message was dropped, held or spared. */
 public sealed interface DeliveryDecision {
     /** The name of its counter, for example {@code messagesDropped}. */
     String effect();
@@ -14,7 +11,7 @@ public sealed interface DeliveryDecision {
      * The message is lost.
      *
      * @param why the reason in a few words, for the trace
-     * @param packet whether chance took it from a link that works, so that TCP would send it again
+     * @param packet whether it is a random packet loss, which TCP would repair
      */
     record Drop(String why, String effect, boolean packet) implements DeliveryDecision {
         private static final String DROPPED = "messagesDropped";
@@ -27,7 +24,7 @@ public sealed interface DeliveryDecision {
             this(why, effect, false);
         }
 
-        /** By a link that loses this share of its messages. */
+        /** A random loss on a link that loses this share of its messages. */
         public static Drop byChance(String why, double share) {
             return new Drop(why, DROPPED, share < 1);
         }

@@ -5,7 +5,8 @@ import dev.anachron.base.SimTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message between two rules.
+ * A message on its way through the network's rules, with the delays that it has collected so far.
+ * Each effect of a rule makes a new flight.
  *
  * @param envelope the message after the rules so far
  * @param latencyNanos the latency of its link. It is drawn before any rule applies, so that rules

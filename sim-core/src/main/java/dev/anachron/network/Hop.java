@@ -7,17 +7,18 @@ import dev.anachron.spi.internal.ForwardedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a handler, with the time that it and its message normally need. Each hop refers to the one that sent its message or
- * set its timer, so an answer knows the path by which it came.
+ * One run of a handler, with the time that it and its message need without faults (the
+ * <i>normal</i> time). Each hop points to the hop that sent its message or set its timer. The
+ * engine adds up this path to find how long an answer should have taken.
  */
 public final class Hop {
     public static final int NO_OPERATION = -1;
 
-    /** Messages that left a node at some time and led back to it, with the time that they normally need. */
+    /** A round trip from a node back to it: when its first message left, and its normal duration. */
     public record RoundTrip(long leftNanos, long nanos) {}
 
     /** A path keeps at least this many hops and at most twice as many, since nodes may answer each other for ever. */
-    private static final int KEPT = 256;
+    private static final int HOPS_KEPT = 256;
 
     /** Null for a timer, and for the start of a path. */
     public final @Nullable Message message;
@@ -38,7 +39,7 @@ public final class Hop {
     /** The number of the operation whose call began the path. */
     public final int operation;
 
-    /** The number of this hop on its path, modulo {@link #KEPT}. */
+    /** The number of this hop on its path. The byte overflows to 0 every {@link #HOPS_KEPT} hops, and old hops are then forgotten. */
     private byte depth;
 
     private @Nullable Hop cause;
@@ -66,8 +67,8 @@ public final class Hop {
                 wayNanos,
                 handledNanos);
         // A timer that sets the next one adds nothing to the path, unless it writes.
-        boolean ticks = message == null && cause != null && cause.isTick();
-        Hop kept = cause != null && ticks ? cause.cause : cause;
+        boolean skipsCause = message == null && cause != null && cause.isTick();
+        Hop kept = cause != null && skipsCause ? cause.cause : cause;
         this.cause = kept;
         this.depth = (byte) (kept == null ? 1 : kept.depth + 1);
         if (depth == 0) {
@@ -100,25 +101,25 @@ public final class Hop {
 
     /** One hop that replaces the whole path from a call to this hop, and has the normal time of that path. */
     public Hop since(Hop call, Hop latestArrival, long nanos) {
-        Hop step = latestArrival;
-        while (step.arrivals > 0 && step.earlier != null) {
-            step = step.earlier;
+        Hop firstStep = latestArrival;
+        while (firstStep.arrivals > 0 && firstStep.earlier != null) {
+            firstStep = firstStep.earlier;
         }
         // Many steps that are quicker than their percentiles must not make up for a pause.
-        long most = step.wayNanos + (handledNanos - step.handledNanos);
-        Hop whole = new Hop(
+        long longestNanos = firstStep.wayNanos + (handledNanos - firstStep.handledNanos);
+        Hop summary = new Hop(
                 call.operation,
                 message,
                 from,
                 to,
                 call.handledNanos,
-                Math.min(nanos, most),
+                Math.min(nanos, longestNanos),
                 handledNanos);
-        whole.follow(latestArrival);
-        return whole;
+        summary.follow(latestArrival);
+        return summary;
     }
 
-    /** Adds it to the arrivals of its operation, unless that has been repeated for long and has too many. */
+    /** Appends this hop to the list of its operation's arrivals at nodes, after {@code latest}; returns false if that list is full. */
     public boolean arrivesAfter(Hop latest) {
         if (latest.arrivals == Byte.MAX_VALUE) {
             return false;
@@ -145,7 +146,7 @@ public final class Hop {
 
     private void forgetOldHops() {
         Hop oldest = this;
-        for (int i = 0; i < KEPT && oldest.cause != null; i++) {
+        for (int i = 0; i < HOPS_KEPT && oldest.cause != null; i++) {
             oldest = oldest.cause;
         }
         oldest.cause = null;
@@ -164,6 +165,7 @@ public final class Hop {
         followed = trip;
     }
 
+    /** Whether this is a timer that flushed nothing. A chain of such timers counts as one hop. */
     private boolean isTick() {
         return isTimer() && !flushes && cause != null;
     }

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One direction between two parties, with its own random stream. */
+/** One direction between two parties. It draws the latency of each message from its own random stream, and keeps messages in order if it is FIFO. */
 public final class Link {
     private final Latency latency;
     private final RandomStream random;
@@ -21,9 +21,9 @@ public final class Link {
     /** Null if no type has a latency of its own. */
     private final @Nullable Map<String, Long> percentile90ByType;
 
-    private long lastArrivalNanos;
+    private long lastInOrderNanos;
 
-    /** Unlike the last arrival, this includes messages that a fault has taken out of order. */
+    /** The latest arrival of any message, including those that a fault has taken out of order. */
     private long latestArrivalNanos = Long.MIN_VALUE;
 
     /** When the previous message would have arrived without the delays of faults. */
@@ -36,19 +36,16 @@ public final class Link {
         this.fifo = fifo;
         this.percentile90Nanos = latency.percentile90Nanos();
         Map<String, Long> byType = new LinkedHashMap<>();
-        types.forEach((type, own) -> byType.put(type, own.percentile90Nanos()));
+        types.forEach((type, ofItsType) -> byType.put(type, ofItsType.percentile90Nanos()));
         this.percentile90ByType = byType.isEmpty() ? null : byType;
     }
 
-    /**
-     * Draws the latency of the next message. This is done for every message, even if it is lost, so
-     * that the link's later draws stay the same.
-     */
+    /** Draws the latency of the next message. This is done for every message, even if it is lost, so that the link's later draws stay the same. */
     public long drawLatencyNanos(Message message) {
         if (!types.isEmpty()) {
-            Latency own = types.get(message.type());
-            if (own != null) {
-                return own.sampleNanos(random.child(message.type()));
+            Latency ofItsType = types.get(message.type());
+            if (ofItsType != null) {
+                return ofItsType.sampleNanos(random.child(message.type()));
             }
         }
         return latency.sampleNanos(random);
@@ -58,8 +55,8 @@ public final class Link {
     public long arrivalNanos(long sentNanos, long latencyNanos) {
         long arrivalNanos = SimTime.plus(sentNanos, latencyNanos);
         if (fifo) {
-            arrivalNanos = Math.max(arrivalNanos, lastArrivalNanos);
-            lastArrivalNanos = arrivalNanos;
+            arrivalNanos = Math.max(arrivalNanos, lastInOrderNanos);
+            lastInOrderNanos = arrivalNanos;
         }
         return arrivalNanos;
     }

@@ -7,10 +7,7 @@ import dev.anachron.base.SimTime;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The links, and the rules that every message passes. It has neither a clock nor an event queue;
- * the engine executes its decisions.
- */
+/** Creates the links, and passes each message through the installed {@link LinkRule}s. It only decides: a {@link Carrier} in the engine acts on that. */
 public final class Network {
     private final Topology topology;
     private final RandomStream random;
@@ -126,10 +123,10 @@ public final class Network {
                     spared = true;
                 }
                 case DeliveryDecision.Alter alter -> flight = flight.altered(alter);
-                case DeliveryDecision.Duplicate twice -> {
-                    if (!twice.isHeld()) {
+                case DeliveryDecision.Duplicate duplicate -> {
+                    if (!duplicate.isHeld()) {
                         pass(flight, i + 1, carrier);
-                        flight = flight.copied(twice.laterNanos());
+                        flight = flight.copied(duplicate.laterNanos());
                     }
                 }
             }

@@ -67,39 +67,39 @@ public record Topology(
      * @param ignored the types of messages that do not count
      */
     public long roundTripNanos(Predicate<Link> among, Set<String> ignored) {
-        Map<String, Long> known = new TreeMap<>();
-        long oneWay = slowestNanos(standard, types, ignored, known);
+        Map<String, Long> typicalCache = new TreeMap<>();
+        long oneWay = slowestNanos(standard, types, ignored, typicalCache);
         long longest = SimTime.plus(oneWay, oneWay);
-        for (Link link : special()) {
+        for (Link link : specialLinks()) {
             if (among.test(link)) {
-                longest = Math.max(longest, roundTripNanos(link, ignored, known));
+                longest = Math.max(longest, roundTripNanos(link, ignored, typicalCache));
             }
         }
         return longest;
     }
 
     /** The links with latencies of their own. */
-    private List<Link> special() {
+    private List<Link> specialLinks() {
         return Stream.concat(links.keySet().stream(), linkTypes.keySet().stream())
                 .toList();
     }
 
-    private long roundTripNanos(Link link, Set<String> ignored, Map<String, Long> known) {
+    private long roundTripNanos(Link link, Set<String> ignored, Map<String, Long> typicalCache) {
         Link back = link.reversed();
         return SimTime.plus(
-                slowestNanos(latency(link), types(link), ignored, known),
-                slowestNanos(latency(back), types(back), ignored, known));
+                slowestNanos(latency(link), types(link), ignored, typicalCache),
+                slowestNanos(latency(back), types(back), ignored, typicalCache));
     }
 
     private static long slowestNanos(
             Latency usual,
             Map<String, Latency> types,
             Set<String> ignored,
-            Map<String, Long> known) {
-        long nanos = known.computeIfAbsent(usual.text(), text -> usual.typicalNanos());
+            Map<String, Long> typicalCache) {
+        long nanos = typicalCache.computeIfAbsent(usual.text(), text -> usual.typicalNanos());
         for (Map.Entry<String, Latency> type : types.entrySet()) {
             Latency own = ignored.contains(type.getKey()) ? usual : type.getValue();
-            nanos = Math.max(nanos, known.computeIfAbsent(own.text(), text -> own.typicalNanos()));
+            nanos = Math.max(nanos, typicalCache.computeIfAbsent(own.text(), text -> own.typicalNanos()));
         }
         return nanos;
     }

@@ -11,7 +11,8 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * The report on one fault.
+ * What one strike of a fault did in a run: when it began and ended, whom it hit, and how many
+ * effects it had. Reports and pictures read it.
  *
  * @param atNanos when it struck
  * @param untilNanos when it healed; the end of the run if it did not
@@ -20,9 +21,9 @@ import java.util.stream.Collectors;
  * @param nobody target words that matched no node when it struck
  * @param effects the number of its effects by kind; empty if it had none
  * @param links its effects on links
- * @param number the number of its events in the trace
- * @param planned the number of the fault in the scenario; for a later strike of a recurring
- *     fault, that of the first one
+ * @param number the number by which the trace's events refer to this strike
+ * @param planned the number of the fault in the scenario; for a later strike of a recurring fault,
+ *     that of the first one
  * @param label the fault in words: {@code messages to n3 delayed by 80 ms}
  * @param roles its targets that depend on which node led
  */

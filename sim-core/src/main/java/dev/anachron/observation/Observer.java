@@ -19,7 +19,7 @@ public interface Observer {
 
     default void sent(long atNanos, NodeId sender, Message message) {}
 
-    /** A message has left that needs longer than its link alone would. */
+    /** A message was sent that a fault delays beyond the latency of its link. */
     default void delayed(long arrivalNanos) {}
 
     /** A node or client takes a message that has waited in its queue. */
@@ -56,6 +56,7 @@ public interface Observer {
         return false;
     }
 
+    /** Whether the run should end as soon as a step breaks one of the protocol's rules. */
     default boolean endsAtBrokenRule() {
         return false;
     }

@@ -23,10 +23,10 @@ import java.util.TreeSet;
  */
 final class Retransmissions {
     /** Linux gives up after this many timeouts (ip-sysctl, tcp_retries2). */
-    private static final int AT_MOST = 15;
+    private static final int MAX_TIMEOUTS = 15;
 
     /** The longest timeout of Linux (ip-sysctl, tcp_rto_max_ms). */
-    private static final long LONGEST_NANOS = SimTime.seconds(120);
+    private static final long MAX_RTO_NANOS = SimTime.seconds(120);
 
     private static final Delay LATE = new Delay(0, false, "messagesDelayed");
 
@@ -35,9 +35,9 @@ final class Retransmissions {
     private final EventLoop loop;
     private final Recorder recorder;
     private final Map<Link, Gap> gaps = new LinkedHashMap<>();
-    private long segments;
+    private long nextNumber;
 
-    /** A message with the loss that it suffered or waits for. Its copies have the same id, but another number. */
+    /** A message that is {@code missing} because of this loss, or waits behind it. Copies of a message share the id, but each has its own number. */
     private record Segment(
             long id, long number, Flight flight, boolean missing, Drop loss, int fault) {}
 
@@ -66,13 +66,13 @@ final class Retransmissions {
             return false;
         }
         Gap gap = gaps.computeIfAbsent(link(flight), link -> new Gap());
-        Segment lost = new Segment(flight.envelope().id(), segments++, flight, true, loss, fault);
+        Segment lost = new Segment(flight.envelope().id(), nextNumber++, flight, true, loss, fault);
         gap.undelivered.add(lost);
         gap.unnoticed.add(lost);
         // The timeout includes the round trip (Linux, __tcp_set_rto), and doubles (RFC 6298, 5.5).
         int timeouts = gap.timeouts;
         long firstNanos = SimTime.plus(roundTripNanos(flight), links.retransmitNanos());
-        long waitNanos = Math.min(Math.min(firstNanos, LONGEST_NANOS) << timeouts, LONGEST_NANOS);
+        long waitNanos = Math.min(Math.min(firstNanos, MAX_RTO_NANOS) << timeouts, MAX_RTO_NANOS);
         long atNanos = SimTime.plus(loop.nowNanos(), waitNanos);
         loop.at(atNanos, "a timeout of TCP", () -> retransmit(gap, lost, timeouts + 1));
         transport.faults.record(flight.envelope(), LATE, fault);
@@ -99,7 +99,7 @@ final class Retransmissions {
         if (!links.topology().fifo() || id <= first.id) {
             return false;
         }
-        gap.undelivered.add(new Segment(id, segments++, flight, false, first.loss, first.fault));
+        gap.undelivered.add(new Segment(id, nextNumber++, flight, false, first.loss, first.fault));
         transport.faults.record(flight.envelope(), LATE, first.fault);
         return true;
     }
@@ -123,22 +123,22 @@ final class Retransmissions {
         }
     }
 
-    /** Returns false if the message has neither got through nor will be repeated. */
+    /** Sends a segment again. Returns false if it is lost for good. */
     private boolean send(Gap gap, Segment segment) {
-        Flight again = segment.flight.again(loop.nowNanos());
-        if (gap.timeouts > AT_MOST
-                || transport.connections.hasNoPower(link(again).from())) {
-            transport.faults.record(again.envelope(), segment.loss, segment.fault);
+        Flight resent = segment.flight.again(loop.nowNanos());
+        if (gap.timeouts > MAX_TIMEOUTS
+                || transport.connections.hasNoPower(link(resent).from())) {
+            transport.faults.record(resent.envelope(), segment.loss, segment.fault);
             return false;
         }
-        long before = segments;
+        long before = nextNumber;
         List<Flight> passed = transport.faults.apply(
-                new Flight(again.envelope(), again.latencyNanos(), 0, again.cause()));
+                new Flight(resent.envelope(), resent.latencyNanos(), 0, resent.cause()));
         transport.scheduleAll(passed);
-        return !passed.isEmpty() || segments > before; // a new segment is missing or waits
+        return !passed.isEmpty() || nextNumber > before; // or a new segment is missing or waits
     }
 
-    /** The way of this message, and the typical way back. */
+    /** The time that this message needs, plus the typical latency of the way back. */
     private long roundTripNanos(Flight flight) {
         Link back = new Link(link(flight).to(), link(flight).from());
         return SimTime.plus(flight.nanos(), links.topology().latency(back).typicalNanos());

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the receiver and the link of a message. A link is made once, since it remembers its last arrival. */
+/** Finds the receiver and the link of a message for the transport. Each route is made only once, since its link remembers the last arrival. */
 final class Routes {
     private final Network network;
     private final Processes processes;
@@ -24,7 +24,7 @@ final class Routes {
     /** Routes are kept by the index of the sender, and by the receiver. */
     private final List<Map<NodeId, Route>> routes = new ArrayList<>();
 
-    /** A cache of the routes, since every message needs one. */
+    /** Caches routes by a hash of sender and receiver, since every message needs a route. The length must be a power of two. */
     private final @Nullable Route[] recent = new Route[1024];
 
     /** @param sender the index of {@code from} */
@@ -44,7 +44,7 @@ final class Routes {
         return routesOf(from).containsKey(to);
     }
 
-    /** When all messages so far will have arrived. */
+    /** When the last message sent so far on this route arrives; {@code Long.MIN_VALUE} if none was sent. */
     long latestArrivalNanos(SimProcess from, NodeId to) {
         Route route = routesOf(from).get(to);
         return route == null ? Long.MIN_VALUE : route.link.latestArrivalNanos();

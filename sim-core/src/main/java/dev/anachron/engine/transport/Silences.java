@@ -11,23 +11,27 @@ import dev.anachron.spi.internal.Heartbeats.Silent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the nodes that a node does not hear. Heartbeats take any path, so a node is silent since its last path broke. */
+/**
+ * Computes which nodes a listener no longer hears, and for how long, without simulating heartbeats.
+ * Heartbeats may pass through other nodes, so a node is silent only since its last path to the
+ * listener broke.
+ */
 record Silences(Network network, Processes processes, EventLoop loop) {
     List<Silent> at(NodeId listener, List<NodeId> nodes) {
         long[] brokenNanos = new long[nodes.size()];
-        List<Integer> open = new ArrayList<>();
+        List<Integer> cutOff = new ArrayList<>();
         for (int i = 0; i < nodes.size(); i++) {
             brokenNanos[i] = brokenNanos(listener, nodes.get(i));
             if (brokenNanos[i] != SimTime.NEVER) {
-                open.add(i);
+                cutOff.add(i);
             }
         }
-        if (!open.isEmpty() && network.hasRules()) {
-            findDetours(nodes, brokenNanos, open);
+        if (!cutOff.isEmpty() && network.hasRules()) {
+            findDetours(nodes, brokenNanos, cutOff);
         }
         long startedNanos = processes.get(listener).life.startedNanos();
         List<Silent> silent = new ArrayList<>();
-        for (int i : open) {
+        for (int i : cutOff) {
             if (brokenNanos[i] != SimTime.NEVER) {
                 long nanos = loop.nowNanos() - Math.max(brokenNanos[i], startedNanos);
                 NodeId node = nodes.get(i);
@@ -38,18 +42,18 @@ record Silences(Network network, Processes processes, EventLoop loop) {
         return silent;
     }
 
-    /** A reset is lost like any message if its link was cut before. */
+    /** Whether the listener got a TCP reset from a crashed node. The reset is lost if the link was cut before the crash. */
     private boolean hasReset(NodeId node, NodeId listener) {
         LifeCycle life = processes.get(node).life;
         return life.refusesConnections && life.stoppedNanos() < network.cutNanos(node, listener);
     }
 
-    /** Lengthens the paths to the open nodes by one step at a time, until none lasts longer. */
-    private void findDetours(List<NodeId> nodes, long[] brokenNanos, List<Integer> open) {
+    /** For each node whose direct link is broken, finds the path through other nodes that broke last, and stores that time in {@code brokenNanos}. */
+    private void findDetours(List<NodeId> nodes, long[] brokenNanos, List<Integer> cutOff) {
         boolean changed = true;
         while (changed) {
             changed = false;
-            for (int to : open) {
+            for (int to : cutOff) {
                 for (int via = 0; via < nodes.size(); via++) {
                     if (brokenNanos[via] > brokenNanos[to]) {
                         long detourNanos = Math.min(
@@ -62,7 +66,7 @@ record Silences(Network network, Processes processes, EventLoop loop) {
         }
     }
 
-    /** Gossip is an exchange, so it needs both directions. */
+    /** When {@code to} stopped or the link was cut in either direction, since gossip needs both; {@code NEVER} if the link works. */
     private long brokenNanos(NodeId from, NodeId to) {
         return from.equals(to)
                 ? SimTime.NEVER

@@ -9,7 +9,7 @@ import dev.anachron.engine.process.SimProcess;
 import dev.anachron.engine.recording.Disturbances;
 import dev.anachron.spi.Message;
 
-/** Tells clients which of their requests are lost. It works only when something is lost, or a request is overdue. */
+/** Tells clients what their TCP connections would show: that a message was lost, that a server crashed, or that a request is still on its way. */
 public final class Sockets implements Tcp {
     private final Routes routes;
     private final Processes processes;
@@ -23,14 +23,14 @@ public final class Sockets implements Tcp {
         this.disturbances = disturbances;
     }
 
-    /** The message will not arrive as it was sent. */
+    /** Reports a lost or altered message: to the client that sent or awaited it, or else as a disturbance within the cluster. */
     void lost(NodeId from, NodeId to, Message message) {
         SimProcess sender = processes.get(from);
         SimProcess receiver = processes.get(to);
-        SimProcess other = sender.party.isNode() ? receiver : sender;
-        if (other.party.isNode()) {
+        SimProcess farEnd = sender.party.isNode() ? receiver : sender;
+        if (farEnd.party.isNode()) {
             disturbances.inCluster();
-        } else if (other.life.isUp() && other.life.node() instanceof Client client) {
+        } else if (farEnd.life.isUp() && farEnd.life.node() instanceof Client client) {
             client.onLost(sender.party.isNode() ? from : to, message);
         }
     }

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The permanent loss of messages in a network. Each link draws from its own random stream, and a
- * link without loss draws nothing.
+ * A link rule that drops messages at random during the whole run. Each link draws from its own
+ * random stream, and a link without loss draws nothing.
  *
  * @param share the loss of links without a setting of their own
  */
@@ -20,9 +20,9 @@ record SteadyLoss(double share, Map<Topology.Link, Quality> single, RandomStream
         implements LinkRule {
     @Override
     public @Nullable DeliveryDecision decide(Envelope envelope) {
-        double own = share(envelope.from(), envelope.to());
-        boolean lost = own > 0 && envelope.stream(random).chance(own);
-        return lost ? DeliveryDecision.Drop.byChance("lost by the link", own) : null;
+        double chance = share(envelope.from(), envelope.to());
+        boolean lost = chance > 0 && envelope.stream(random).chance(chance);
+        return lost ? DeliveryDecision.Drop.byChance("lost by the link", chance) : null;
     }
 
     @Override

@@ -9,17 +9,17 @@ import dev.anachron.scenario.Setup.Quality;
 
 import org.jspecify.annotations.Nullable;
 
-/** The permanent bandwidth of a single link. */
+/** A link rule that limits the bandwidth of one link during the whole run. */
 record SteadyThrottle(Topology.Link link, Throttle throttle) implements LinkRule {
     static SteadyThrottle of(Topology.Link link, Quality quality) {
         long rate = quality.bytesPerSecond();
-        String what = link + " carries " + Throttle.text(rate);
-        return new SteadyThrottle(link, new Throttle(rate, quality.queueBytes(), what));
+        String reason = link + " carries " + Throttle.text(rate);
+        return new SteadyThrottle(link, new Throttle(rate, quality.queueBytes(), reason));
     }
 
     @Override
     public @Nullable DeliveryDecision decide(Envelope envelope) {
-        boolean here = envelope.from().equals(link.from()) && envelope.to().equals(link.to());
-        return here ? throttle.decide(envelope) : null;
+        boolean onLink = envelope.from().equals(link.from()) && envelope.to().equals(link.to());
+        return onLink ? throttle.decide(envelope) : null;
     }
 }

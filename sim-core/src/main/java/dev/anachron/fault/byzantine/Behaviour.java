@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The behaviours of traitors. */
+/** What the traitors of a Byzantine fault do to the messages that they send: withhold, falsify, repeat or delay them. */
 public sealed interface Behaviour {
     /** In words: {@code forge 20%}. */
     String text();
@@ -51,7 +51,7 @@ public sealed interface Behaviour {
     record Equivocate(double share, boolean colluding) implements Behaviour {
         @Override
         public String text() {
-            return "equivocate to " + Shares.percent(share) + together(colluding);
+            return "equivocate to " + Shares.percent(share) + colludingSuffix(colluding);
         }
 
         @Override
@@ -75,7 +75,7 @@ public sealed interface Behaviour {
     record Forge(double share, boolean colluding) implements Behaviour {
         @Override
         public String text() {
-            return "forge " + Shares.percent(share) + together(colluding);
+            return "forge " + Shares.percent(share) + colludingSuffix(colluding);
         }
 
         @Override
@@ -155,15 +155,15 @@ public sealed interface Behaviour {
         }
     }
 
-    private static String together(boolean colluding) {
+    private static String colludingSuffix(boolean colluding) {
         return colluding ? ", colluding" : "";
     }
 
     private static Function<NodeId, Betrayal> lying(
             Plot plot, double share, boolean colluding, String effect, List<NodeId> deceived) {
-        long shared = colluding ? plot.secret("all") : 0;
+        long sharedSecret = colluding ? plot.secret("all") : 0;
         return traitor -> {
-            Lies lies = new Lies(colluding ? shared : plot.secret(traitor.name()), share);
+            Lies lies = new Lies(colluding ? sharedSecret : plot.secret(traitor.name()), share);
             return (to, message, voice) -> {
                 Message lie = deceived.contains(to) ? lies.insteadOf(message) : null;
                 voice.say(lie == null ? message : lie, 0);

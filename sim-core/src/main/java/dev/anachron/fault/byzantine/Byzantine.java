@@ -25,10 +25,10 @@ import java.util.stream.Stream;
  */
 public record Byzantine(List<String> targets, List<String> to, Behaviour behaviour)
         implements Fault {
-    private static final List<String> SHARES = List.of("equivocate", "forge", "replay");
-    private static final List<String> LIES = List.of("equivocate", "forge");
+    private static final List<String> WITH_SHARE = List.of("equivocate", "forge", "replay");
+    private static final List<String> LYING = List.of("equivocate", "forge");
     /** The words that mean a single node. */
-    private static final List<String> SINGLE =
+    private static final List<String> SINGLE_NODE =
             List.of("leader", "primary", "one", Targets.FOLLOWER);
 
     public static final FaultKind KIND = new FaultKind(
@@ -68,13 +68,13 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
                     behaviour(arguments.settings(), arguments.groups().get(0))));
 
     private static Behaviour behaviour(Settings settings, List<String> targets) {
-        String what = onlyBehaviour(settings, targets);
+        String name = onlyBehaviour(settings, targets);
         boolean colluding = settings.flag("collude");
-        return switch (what) {
-            case "equivocate" -> new Behaviour.Equivocate(settings.share(what), colluding);
-            case "forge" -> new Behaviour.Forge(settings.share(what), colluding);
-            case "replay" -> new Behaviour.Replay(settings.share(what));
-            case "delay" -> new Behaviour.Delay(settings.latency(what));
+        return switch (name) {
+            case "equivocate" -> new Behaviour.Equivocate(settings.share(name), colluding);
+            case "forge" -> new Behaviour.Forge(settings.share(name), colluding);
+            case "replay" -> new Behaviour.Replay(settings.share(name));
+            case "delay" -> new Behaviour.Delay(settings.latency(name));
             default -> new Behaviour.Mute();
         };
     }
@@ -93,7 +93,7 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
                     what + "; expected one of mute, equivocate, forge, replay, delay");
         }
         String what = given.getFirst();
-        if (SHARES.contains(what) && settings.share(what) <= 0) {
+        if (WITH_SHARE.contains(what) && settings.share(what) <= 0) {
             throw new IllegalArgumentException(
                     "'" + what + "' is a share; expected more than 0%, at most 100%");
         }
@@ -103,15 +103,15 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
         return what;
     }
 
-    private static void checkCollusion(String what, List<String> targets) {
-        if (!LIES.contains(what)) {
+    private static void checkCollusion(String behaviour, List<String> targets) {
+        if (!LYING.contains(behaviour)) {
             throw new IllegalArgumentException(
                     "'collude' says how traitors lie; expected it beside "
-                            + String.join(" or ", LIES));
+                            + String.join(" or ", LYING));
         }
         String first = targets.getFirst();
         String role = Targets.role(first);
-        boolean single = SINGLE.contains(role) || !Targets.ROLES.contains(role);
+        boolean single = SINGLE_NODE.contains(role) || !Targets.ROLES.contains(role);
         if (targets.size() == 1 && single) {
             throw new IllegalArgumentException(
                     "'" + first + "' has no node to collude with; expected two nodes or more");
@@ -133,9 +133,9 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
         List<List<NodeId>> groups = Targets.resolveGroups(world, List.of(targets, to));
         List<NodeId> traitors = groups.get(0);
         List<NodeId> receivers = to.isEmpty() ? world.parties() : groups.get(1);
-        Function<NodeId, Betrayal> ways = behaviour.betrayals(new Plot(traitors, receivers, world));
+        Function<NodeId, Betrayal> betrayals = behaviour.betrayals(new Plot(traitors, receivers, world));
         for (NodeId traitor : traitors) {
-            world.betray(traitor, towards(receivers, ways.apply(traitor)));
+            world.betray(traitor, towards(receivers, betrayals.apply(traitor)));
         }
         String whom = to.isEmpty() ? "" : " towards " + Targets.text(receivers);
         String victims = to.isEmpty() ? "" : " to " + FaultWords.parties(receivers);

@@ -17,16 +17,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * An error in the clocks of nodes.
+ * A fault that makes the clocks of nodes drift, jump, strobe or freeze, and may set them right
+ * again when it ends.
  *
  * @param targets the nodes
  * @param trouble the kind of error
- * @param back the return of the wall clock at the end of the fault
+ * @param back how the wall clock is corrected when the fault ends
  */
 public record ClockFault(List<String> targets, Trouble trouble, Back back) implements Fault {
-    private static final double PARTS = 1e9;
-    private static final String SLEW = "500ppm";
-    private static final long SLEW_PPB = 500_000;
+    private static final double BILLION = 1e9;
+    private static final String DEFAULT_SLEW = "500ppm";
+    private static final long DEFAULT_SLEW_PPB = 500_000;
     private static final String PERIOD = "period";
     private static final long PERIOD_NANOS = 10 * SimTime.MILLI;
     private static final long SHORTEST_PERIOD_NANOS = 100 * SimTime.MICRO;
@@ -53,7 +54,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                     Setting.share(
                             "slew",
                             "",
-                            "How fast a wall clock is led back to true time; " + SLEW
+                            "How fast a wall clock is led back to true time; " + DEFAULT_SLEW
                                     + " where it is not given."),
                     Setting.choice(
                             "back",
@@ -96,7 +97,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
 
     private static ClockFault of(List<String> targets, Settings settings) {
         check(settings);
-        long slewPpb = settings.has("slew") ? ppb(settings.share("slew")) : SLEW_PPB;
+        long slewPpb = settings.has("slew") ? ppb(settings.share("slew")) : DEFAULT_SLEW_PPB;
         Trouble trouble = trouble(settings, slewPpb);
         boolean stepsBack = trouble instanceof Jump || trouble instanceof Strobe;
         String back = settings.has("back") ? settings.choice("back") : stepsBack ? "step" : "stay";
@@ -155,7 +156,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
     }
 
     private static long ppb(double share) {
-        return (long) StrictMath.rint(share * PARTS);
+        return (long) StrictMath.rint(share * BILLION);
     }
 
     @Override
@@ -180,13 +181,13 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                 + (nodes.size() > 1 ? "s of " : " of ")
                 + NodeId.list(nodes);
         return new Strike(what, nodes, () -> clocks.forEach(this::end))
-                .labelled(FaultWords.ownedBy("clock", nodes) + " " + state())
+                .labelled(FaultWords.ownedBy("clock", nodes) + " " + labelEnding())
                 .withSentences(
-                        clock + " " + began() + ".", clock + " " + ended(nodes.size() > 1) + ".");
+                        clock + " " + beganPhrase() + ".", clock + " " + endedPhrase(nodes.size() > 1) + ".");
     }
 
     /** The predicate of the sentence for the beginning. */
-    private String began() {
+    private String beganPhrase() {
         return switch (trouble) {
             case Drift(double share) ->
                 "began to run " + Shares.percent(Math.abs(share)) + " too "
@@ -202,7 +203,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
     }
 
     /** The predicate of the sentence for the end, about one clock or many. */
-    private String ended(boolean many) {
+    private String endedPhrase(boolean many) {
         if (back.stays()) {
             return trouble instanceof Drift || trouble instanceof Frozen
                     ? "ran at the right speed again, still wrong"
@@ -253,7 +254,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
     }
 
     /** The end of the label, which suits one clock or several. */
-    private String state() {
+    private String labelEnding() {
         return switch (trouble) {
             case Drift(double share) ->
                 "running " + Shares.percent(Math.abs(share)) + (share < 0 ? " slow" : " fast");

@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An error of the disks of nodes.
+ * A fault that makes the disks of nodes slow, stalled or full, or lets them lose or damage data.
  *
  * @param targets the nodes
  * @param trouble the kind of error
  */
 public record DiskFault(List<String> targets, Trouble trouble) implements Fault {
-    private static final List<String> FLAGS = List.of("stall", "full", "torn");
-    private static final List<String> VALUES = List.of("slow", "lost", "rollback", "rot");
+    private static final List<String> FLAG_KEYS = List.of("stall", "full", "torn");
+    private static final List<String> VALUE_KEYS = List.of("slow", "lost", "rollback", "rot");
 
     public static final FaultKind KIND = new FaultKind(
             "disk",
@@ -83,10 +83,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
     /** The next power cut damages the last write. */
     public record Torn() implements Trouble {}
 
-    /**
-     * Writes are lost without an error, as by a drive that reports them as done while they are only
-     * in its cache.
-     */
+    /** Writes are lost without an error, as by a drive that reports them as done while they are only in its cache. */
     public record Lost(double share) implements Trouble {}
 
     /** An earlier snapshot replaces the disk at the next start. */
@@ -111,8 +108,8 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
     /** The key of the one kind of error in the settings. Throws an exception if the settings do not fit together. */
     private static String onlyTrouble(Settings settings) {
         List<String> given = Stream.concat(
-                        VALUES.stream().filter(settings::has),
-                        FLAGS.stream().filter(settings::flag))
+                        VALUE_KEYS.stream().filter(settings::has),
+                        FLAG_KEYS.stream().filter(settings::flag))
                 .toList();
         if (given.size() != 1) {
             String what = given.isEmpty()
@@ -156,14 +153,14 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
     public Strike inject(World world) {
         List<NodeId> nodes = Targets.resolve(world, targets);
         List<DiskControl> disks = nodes.stream().map(world::disk).toList();
-        disks.forEach(this::befall);
+        disks.forEach(this::applyTo);
         String what = "disk of " + Targets.text(nodes) + " " + traceText();
         Strike strike =
                 new Strike(what, nodes, lasts() ? () -> disks.forEach(DiskControl::mend) : null);
         String disk = (nodes.size() > 1 ? "The disks of " : "The disk of ") + NodeId.list(nodes);
-        Strike narrated = strike.labelled(FaultWords.ownedBy("disk", nodes) + " " + state())
+        Strike narrated = strike.labelled(FaultWords.ownedBy("disk", nodes) + " " + labelEnding())
                 .withSentences(
-                        disk + " " + began(nodes.size() > 1) + ".",
+                        disk + " " + beganPhrase(nodes.size() > 1) + ".",
                         disk + (nodes.size() > 1 ? " were" : " was") + " in order again.");
         return trouble instanceof Rot rot && !rot.detected()
                 ? narrated.markedAsFalsifying()
@@ -171,7 +168,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
     }
 
     /** The sentence for the beginning, about one disk or several. */
-    private String began(boolean several) {
+    private String beganPhrase(boolean several) {
         return switch (trouble) {
             case Rollback(long nanos) ->
                 (several ? "were" : "was") + " replaced by a copy that was " + SimTime.length(nanos)
@@ -189,7 +186,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
         };
     }
 
-    private void befall(DiskControl disk) {
+    private void applyTo(DiskControl disk) {
         switch (trouble) {
             case Slow(Latency more) -> disk.slow(more);
             case Stall _ -> disk.stall();
@@ -216,7 +213,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
     }
 
     /** The end of the label, which suits one disk or several. */
-    private String state() {
+    private String labelEnding() {
         return switch (trouble) {
             case Slow(Latency more) -> "slower by " + FaultWords.time(more);
             case Lost(double share) -> "losing " + FaultWords.share(share, "writes");

@@ -78,18 +78,18 @@ public record Hold(String name, long atMost) implements LinkEffect {
     }
 
     private static final class Gate implements LinkRule {
-        private long left;
+        private long remaining;
 
         Gate(long atMost) {
-            this.left = atMost;
+            this.remaining = atMost;
         }
 
         @Override
         public @Nullable DeliveryDecision decide(Envelope envelope) {
-            if (left == 0) {
+            if (remaining == 0) {
                 return null;
             }
-            left--;
+            remaining--;
             return new DeliveryDecision.Hold();
         }
     }

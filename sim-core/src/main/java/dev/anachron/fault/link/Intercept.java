@@ -49,10 +49,10 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
         DUPLICATE(new Duplicate(1, Latency.constant(COPY_LATER_NANOS)));
 
         @SuppressWarnings("ImmutableEnumChecker") // all three are records of values
-        private final LinkEffect like;
+        private final LinkEffect effectOnLinks;
 
-        Then(LinkEffect like) {
-            this.like = like;
+        Then(LinkEffect effectOnLinks) {
+            this.effectOnLinks = effectOnLinks;
         }
     }
 
@@ -64,7 +64,7 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
 
     @Override
     public FaultType type() {
-        return then.like.type();
+        return then.effectOnLinks.type();
     }
 
     @Override
@@ -79,13 +79,13 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
 
     @Override
     public Strike inject(World world) {
-        Matching which = Matching.of(filter, world);
+        Matching matching = Matching.of(filter, world);
         List<Envelope> selected =
-                world.inFlight().stream().filter(which::matches).toList();
+                world.inFlight().stream().filter(matching::matches).toList();
         if (selected.size() < nth) {
-            return Strike.instant("interception of nothing " + which.text(world), List.of())
-                    .labelled("interception of " + which.label(world))
-                    .withSentences("No message " + which.inWords(world) + " was intercepted.", "");
+            return Strike.instant("interception of nothing " + matching.text(world), List.of())
+                    .labelled("interception of " + matching.label(world))
+                    .withSentences("No message " + matching.inWords(world) + " was intercepted.", "");
         }
         Envelope envelope = selected.get((int) nth - 1);
         String message = envelope.message().type() + " from " + envelope.from().owner() + " to "
@@ -98,7 +98,7 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
                     case HOLD -> new DeliveryDecision.Hold();
                     case DUPLICATE -> new DeliveryDecision.Duplicate(COPY_LATER_NANOS);
                 });
-        String effect = then.like.label();
+        String effect = then.effectOnLinks.label();
         return new Strike(
                         what,
                         List.of(envelope.from().owner(), envelope.to().owner()),

@@ -8,9 +8,9 @@ import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
-/** An effect of a fault on messages. */
+/** What a {@link LinkFault} does to the messages that it selects, such as losing or delaying them: its rule for the network, and its words. */
 public interface LinkEffect {
-    /** What the effect does. */
+    /** The category of the effect, for reports and stories. */
     FaultType type();
 
     /** The failures that the effect causes. */

@@ -137,17 +137,17 @@ public record Loss(double share, double burst) implements LinkEffect {
      */
     private static final class Bursts implements LinkRule {
         private final double share;
-        private final double ends;
-        private final double begins;
+        private final double endChance;
+        private final double beginChance;
         private final RandomStream random;
         private final String what;
-        private final SortedMap<String, Boolean> bad = new TreeMap<>();
+        private final SortedMap<String, Boolean> inBurst = new TreeMap<>();
 
         Bursts(Loss loss, RandomStream random, String what) {
             this.share = loss.share;
-            this.ends = 1 / loss.burst;
-            // In the long run, as many bursts begin as end: good · begins = bad · ends.
-            this.begins = loss.share == 0 ? 0 : loss.share * ends / (1 - loss.share);
+            this.endChance = 1 / loss.burst;
+            // In the long run, as many bursts begin as end: good · beginChance = bad · endChance.
+            this.beginChance = loss.share == 0 ? 0 : loss.share * endChance / (1 - loss.share);
             this.random = random;
             this.what = what;
         }
@@ -155,15 +155,15 @@ public record Loss(double share, double burst) implements LinkEffect {
         @Override
         public @Nullable DeliveryDecision decide(Envelope envelope) {
             RandomStream stream = envelope.stream(random);
-            Boolean before = bad.get(stream.name());
-            boolean now;
-            if (before == null) {
-                now = stream.chance(share);
+            Boolean wasLosing = inBurst.get(stream.name());
+            boolean losing;
+            if (wasLosing == null) {
+                losing = stream.chance(share);
             } else {
-                now = before ? !stream.chance(ends) : stream.chance(begins);
+                losing = wasLosing ? !stream.chance(endChance) : stream.chance(beginChance);
             }
-            bad.put(stream.name(), now);
-            return now ? DeliveryDecision.Drop.byChance(what, share) : null;
+            inBurst.put(stream.name(), losing);
+            return losing ? DeliveryDecision.Drop.byChance(what, share) : null;
         }
     }
 }

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A filter whose targets have been resolved.
+ * A {@link Filter} whose targets are resolved to parties. It tests whether a link fault affects a
+ * message, and describes the selection in words.
  *
  * @param senders {@code from} as a set, since every message is compared with it
  * @param receivers {@code to} as a set
@@ -77,10 +78,7 @@ record Matching(
                 + withConditions(linksText(world));
     }
 
-    /**
-     * The filter within a sentence: {@code of type AppendEntries with term=3 from n1 to n2 and n3}. A
-     * side that includes all parties is left out.
-     */
+    /** The filter within a sentence: {@code of type AppendEntries with term=3 from n1 to n2 and n3}. A side that includes all parties is left out. */
     String inWords(World world) {
         String types = String.join(" and ", filter.types());
         String number = filter.number() == null ? "" : "with number " + filter.number() + " ";

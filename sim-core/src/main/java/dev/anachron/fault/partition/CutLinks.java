@@ -60,7 +60,7 @@ public record CutLinks(List<Topology.Link> links) implements Fault {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The links without the second direction of any. */
+    /** The links, with each pair of opposite links reduced to the first. */
     private List<Topology.Link> distinct() {
         List<Topology.Link> distinct = new ArrayList<>();
         for (Topology.Link link : links) {

@@ -58,35 +58,35 @@ public record Partition(List<List<String>> groups, boolean oneWay) implements Fa
                 .map(Targets::text)
                 .collect(Collectors.joining(oneWay ? " ⇥ " : " | "));
         List<NodeId> concerned = parties.stream().flatMap(List::stream).toList();
-        List<List<NodeId>> apart = apart(parties);
-        Strike strike = Cut.inject(world, between(apart), parts, concerned);
+        List<List<NodeId>> disjoint = withoutOverlap(parties);
+        Strike strike = Cut.inject(world, linksBetween(disjoint), parts, concerned);
         return oneWay
                 ? Cut.narratedAsLinks(
                         strike,
-                        apart.stream()
+                        disjoint.stream()
                                 .map(FaultWords::parties)
                                 .collect(Collectors.joining(" to ", "one way from ", "")))
-                : Cut.narratedAsGroups(strike, Cut.label(apart));
+                : Cut.narratedAsGroups(strike, Cut.label(disjoint));
     }
 
     /** The groups without the parties that an earlier group has. */
-    private static List<List<NodeId>> apart(List<List<NodeId>> parties) {
-        List<List<NodeId>> apart = new ArrayList<>();
+    private static List<List<NodeId>> withoutOverlap(List<List<NodeId>> parties) {
+        List<List<NodeId>> disjoint = new ArrayList<>();
         for (List<NodeId> group : parties) {
-            apart.add(group.stream()
-                    .filter(party -> apart.stream().noneMatch(before -> before.contains(party)))
+            disjoint.add(group.stream()
+                    .filter(party -> disjoint.stream().noneMatch(before -> before.contains(party)))
                     .toList());
         }
-        return apart;
+        return disjoint;
     }
 
-    private List<Topology.Link> between(List<List<NodeId>> apart) {
+    private List<Topology.Link> linksBetween(List<List<NodeId>> disjoint) {
         List<Topology.Link> cut = new ArrayList<>();
-        for (int i = 0; i < apart.size(); i++) {
-            for (int j = i + 1; j < apart.size(); j++) {
-                cut.addAll(Topology.links(apart.get(i), apart.get(j)));
+        for (int i = 0; i < disjoint.size(); i++) {
+            for (int j = i + 1; j < disjoint.size(); j++) {
+                cut.addAll(Topology.links(disjoint.get(i), disjoint.get(j)));
                 if (!oneWay) {
-                    cut.addAll(Topology.links(apart.get(j), apart.get(i)));
+                    cut.addAll(Topology.links(disjoint.get(j), disjoint.get(i)));
                 }
             }
         }

@@ -8,10 +8,7 @@ import dev.anachron.network.Topology;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The named shapes of partitions, as in Jepsen ({@code jepsen.nemesis}). They separate nodes from
- * nodes; clients reach all of them.
- */
+/** The named shapes of partitions, as in Jepsen ({@code jepsen.nemesis}). They separate nodes from nodes; clients reach all of them. */
 enum Shape {
     /** The first half of the nodes and the rest, which is larger if their number is odd. */
     HALVES(2),

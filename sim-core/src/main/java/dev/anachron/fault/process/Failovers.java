@@ -96,7 +96,7 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
         private final Rounds rounds;
         private final List<NodeId> nodes;
         private final List<NodeId> followers;
-        private boolean noticed;
+        private boolean crashPlanned;
 
         Lagging(Rounds rounds, List<NodeId> nodes, List<NodeId> followers) {
             this.rounds = rounds;
@@ -112,8 +112,8 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
             if (!concerned) {
                 return null;
             }
-            if (!noticed) {
-                noticed = true;
+            if (!crashPlanned) {
+                crashPlanned = true;
                 rounds.crashSoon();
             }
             return new DeliveryDecision.Drop("it is to lag");
@@ -175,8 +175,8 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
                 world.after(plan.restNanos, () -> awaitAnother(crashed));
                 return;
             }
-            // This order matters: a fault without further actions, whose processes are all up, is
-            // over.
+            // Plan the next round first: the fault would count as over if all were up and nothing
+            // planned.
             world.after(plan.restNanos, this::begin);
             restart();
         }

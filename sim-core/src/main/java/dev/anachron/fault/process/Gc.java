@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Random garbage collections. Each process has a random stream of its own.
+ * A fault that pauses nodes again and again at random times, like garbage collections. Each node
+ * draws from its own random stream.
  *
  * @param every the time from the end of one pause to the next, at least a millisecond
  * @param pause the duration of each pause
@@ -105,7 +106,7 @@ public record Gc(
 
     /** The series of pauses of one strike. */
     private record Pauses(Gc gc, World world, Set<NodeId> paused) {
-        /** Separate processes are not synchronised, so each further series begins at a random point of its cycle. */
+        /** Starts one series of pauses. With {@code randomPhase} it starts at a random point of its cycle, so that processes do not pause in step. */
         void begin(Supplier<Optional<NodeId>> target, RandomStream random, boolean randomPhase) {
             long gapNanos = gapNanos(random);
             after(

@@ -25,7 +25,7 @@ public record Upgrade(
         List<String> targets, String version, long downNanos, long everyNanos, long backNanos)
         implements Fault {
     public static final String VERSION = "version";
-    private static final String OLD = "";
+    private static final String OLD_VERSION = "";
 
     public static final FaultKind KIND = new FaultKind(
             "upgrade",
@@ -43,13 +43,13 @@ public record Upgrade(
             true,
             arguments -> new Upgrade(
                     arguments.targets(),
-                    arguments.settings().has(VERSION) ? arguments.settings().word(VERSION) : OLD,
+                    arguments.settings().has(VERSION) ? arguments.settings().word(VERSION) : OLD_VERSION,
                     arguments.settings().duration("down"),
                     arguments.settings().duration("every"),
                     arguments.settings().duration("back")));
 
     public Upgrade {
-        if (version.equals(OLD)) {
+        if (version.equals(OLD_VERSION)) {
             throw new IllegalArgumentException(
                     "an upgrade needs a version; expected for example { on: all, version: new }");
         }
@@ -73,7 +73,7 @@ public record Upgrade(
         List<NodeId> upgraded = nodes.subList(0, turns(nodes.size()));
         restart(world, upgraded, version);
         if (backNanos > 0) {
-            world.after(backNanos, () -> restart(world, upgraded, OLD));
+            world.after(backNanos, () -> restart(world, upgraded, OLD_VERSION));
         }
         return new Strike(what, nodes, () -> nodes.forEach(world::endCrash))
                 .labelled(label(upgraded))
@@ -95,9 +95,9 @@ public record Upgrade(
                 : (int) Math.min(nodes, (backNanos + everyNanos - 1) / everyNanos);
     }
 
-    private void restart(World world, List<NodeId> nodes, String with) {
+    private void restart(World world, List<NodeId> nodes, String newVersion) {
         new RollingRestart(targets, downNanos, everyNanos)
-                .restart(world, nodes, node -> world.install(node, with));
+                .restart(world, nodes, node -> world.install(node, newVersion));
     }
 
     private String label(List<NodeId> nodes) {
