@@ -14,10 +14,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The answer to a scenario's question as a sentence.
+ * The answer to a scenario's question, for the terminal and the page. {@link #of} takes the author's sentences if the
+ * run confirms them, and otherwise derives sentences from the results.
  *
- * @param word {@code Yes.}, {@code No.}, {@code Not always.} or similar; empty if the sentence does
- *     not begin with one
+ * @param word {@code Yes.}, {@code No.}, {@code Not always.} or similar; empty if the sentence does not begin with one
  * @param parts the sentence in pieces
  * @param more additional sentences, such as {@linkplain Warning caveats}; often empty
  */
@@ -48,7 +48,7 @@ public record Answer(String word, List<Part> parts, String more) {
         return (word + " " + parts.stream().map(Part::text).collect(Collectors.joining())).strip();
     }
 
-    /** The answer without what the table above it says; empty if the table is the answer. */
+    /** The answer without the parts that repeat the table above; empty if the table is the whole answer. */
     public String belowTable() {
         return textWithout(Part.TABLE);
     }
@@ -59,18 +59,15 @@ public record Answer(String word, List<Part> parts, String more) {
         return new Answer(word, kept, "").text();
     }
 
-    /**
-     * The answer of the scenario's author if the run confirms it; otherwise one derived from the
-     * runs.
-     */
+    /** The answer of the scenario's author if the run confirms it; otherwise one derived from the runs. */
     public static Answer of(Report report) {
         if (report.variants().isEmpty()) {
             return new Answer("", List.of(new Part("Nothing ran.", "")), "");
         }
-        List<Part> spoken = AuthorTemplates.of(report);
-        Answer reply = spoken.isEmpty()
+        List<Part> authorParts = AuthorTemplates.of(report);
+        Answer reply = authorParts.isEmpty()
                 ? derivedAnswer(report)
-                : withWordApart(withResult(spoken, report));
+                : withWordApart(withResult(authorParts, report));
         return new Answer(
                 reply.word,
                 reply.parts,
@@ -80,10 +77,10 @@ public record Answer(String word, List<Part> parts, String more) {
     }
 
     /** An answer that no expectation checks may be false, so the result of the run follows it. */
-    private static List<Part> withResult(List<Part> spoken, Report report) {
+    private static List<Part> withResult(List<Part> authorParts, Report report) {
         List<Part> result =
                 AuthorTemplates.areChecked(report) ? List.of() : new RunAnswer(report).parts();
-        List<Part> all = new ArrayList<>(spoken);
+        List<Part> all = new ArrayList<>(authorParts);
         if (!result.isEmpty()) {
             all.add(new Part(
                     " Result of this run: " + new Answer("", result, "").text(), "second"));
@@ -92,21 +89,21 @@ public record Answer(String word, List<Part> parts, String more) {
     }
 
     /** Separates {@code Yes.} or another short answer from the rest. */
-    private static Answer withWordApart(List<Part> spoken) {
-        String first = spoken.getFirst().text();
+    private static Answer withWordApart(List<Part> authorParts) {
+        String first = authorParts.getFirst().text();
         int end = first.indexOf(". ") + 1;
         if (end == 0 || end > LONGEST_WORD) {
-            return new Answer("", spoken, "");
+            return new Answer("", authorParts, "");
         }
-        List<Part> rest = new ArrayList<>(spoken);
+        List<Part> rest = new ArrayList<>(authorParts);
         rest.set(0, new Part(first.substring(end).stripLeading(), ""));
         return new Answer(first.substring(0, end), rest, "");
     }
 
     private static Answer derivedAnswer(Report report) {
-        VariantHeadline written =
+        VariantHeadline headline =
                 VariantHeadline.of(report.variants().getFirst(), report.summary());
-        String word = word(report, written);
+        String word = openingWord(report, headline);
         Told told = report.scenario().told();
         boolean withheld = !told.answer().isEmpty() && told.unanswered().contains("");
         return new Answer(
@@ -120,7 +117,7 @@ public record Answer(String word, List<Part> parts, String more) {
     /**
      * The word that opens a derived answer; usually empty. It is "Yes." only if the author claims that an error can happen and this run has that error, since one run proves no more than that.
      */
-    private static String word(Report report, VariantHeadline written) {
+    private static String openingWord(Report report, VariantHeadline headline) {
 
         Judged first = report.variants().getFirst();
         boolean demonstrates = first.variant().expectations().stream()
@@ -128,10 +125,10 @@ public record Answer(String word, List<Part> parts, String more) {
         if (!demonstrates || !claimsPossibility(report.scenario())) {
             return "";
         }
-        if (written.wrong()) {
+        if (headline.wrong()) {
             return report.scenario().told().unanswered().contains("") ? "" : "Yes.";
         }
-        return written.good() && report.summary().main() == 0 ? "Not in this run." : "";
+        return headline.good() && report.summary().main() == 0 ? "Not in this run." : "";
     }
 
     /**

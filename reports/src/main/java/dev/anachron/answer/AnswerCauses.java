@@ -23,10 +23,13 @@ import dev.anachron.report.VariantSummary;
 import java.util.List;
 import java.util.Optional;
 
-/** The cause of one variant's result, for an answer. */
+/**
+ * Writes the sentence of an answer that names the cause of one variant's result, such as "The decisive fault was …".
+ * {@code shown} is the summary that chose the variant's subject and story.
+ */
 record AnswerCauses(Judged judged, VariantSummary shown) {
 
-    /** The story without the wrong clocks that did not decide. */
+    /** The claims of the finding's story, without those clock errors that the reruns do not blame. */
     private Claims story(Finding finding, RerunSentences reruns) {
         List<Claim> claims = judged.stories().claims(finding);
         return new Claims(claims.stream()
@@ -35,7 +38,7 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
                 .toList());
     }
 
-    /** The story's decisive sentence, and the fault that it needs; empty if the story is about something else than the result. */
+    /** The cause from the story, or else the decisive faults; empty if the story is not about the variant's result. */
     String text() {
         Finding finding = shown.explained();
         if (shown.subject().is(Known.OUTCOME)
@@ -49,12 +52,12 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
         Claims story = story(finding, reruns);
         Narrator narrator = new Narrator(judged.dossier());
         // A fault is not decisive for errors that also happen without it.
-        List<String> decisive = shown.wrong()
+        List<String> decisiveFaults = shown.wrong()
                         && !reruns.oneFaultExplainsAll()
                         && !shown.subject().isOfStaleness()
                 ? List.of()
                 : reruns.decisiveFaults();
-        boolean hasFault = !decisive.isEmpty() && decisive.size() <= 2;
+        boolean hasFault = !decisiveFaults.isEmpty() && decisiveFaults.size() <= 2;
         // One rerun has other timing, so it cannot tell a fault's stale reads from ordinary lag.
         boolean stale = story.has(Conclusion.Stale.class);
         // A rule, such as the period of gossip, would seem to explain an age that the fault caused.
@@ -66,17 +69,17 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
                         .findFirst()
                         .map(Cause::text));
         if (cause.isPresent()) {
-            return ControlCharacters.escaped(scope(finding, reruns) + cause.get());
+            return ControlCharacters.escaped(whichReadPrefix(finding, reruns) + cause.get());
         }
         String opening =
-                decisive.size() == 1 ? "The decisive fault was " : "The decisive faults were ";
+                decisiveFaults.size() == 1 ? "The decisive fault was " : "The decisive faults were ";
         return hasFault && !stale
-                ? ControlCharacters.escaped(opening + Enumerations.all(decisive) + ".")
+                ? ControlCharacters.escaped(opening + Enumerations.all(decisiveFaults) + ".")
                 : "";
     }
 
     /** If stale reads may have several causes, the sentence says which read it explains. */
-    private String scope(Finding finding, RerunSentences reruns) {
+    private String whichReadPrefix(Finding finding, RerunSentences reruns) {
         if (!shown.subject().isOfStaleness()
                 || Findings.number(judged, Known.STALE_READS) < 2
                 || judged.faults().isEmpty()
@@ -91,14 +94,14 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
 
     private boolean explainsResult(Finding finding) {
         Subject subject = shown.subject();
-        Subject told = finding.subject();
+        Subject storySubject = finding.subject();
         if (shown.wrong()) {
-            return told.toldBy().equals(subject.toldBy()) || judged.met();
+            return storySubject.toldBy().equals(subject.toldBy()) || judged.met();
         }
-        return told.equals(subject)
+        return storySubject.equals(subject)
                 || shown.lead() == Lead.OUTAGE
                 || (shown.status() == Status.UNKNOWN
-                        && told.isOfWaits()
+                        && storySubject.isOfWaits()
                         && !subject.isOfStaleness());
     }
 }

@@ -35,7 +35,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The reason for a wait in one sentence: a bottleneck, failing elections or a failover. */
+/**
+ * Explains the outage of a story in one sentence, for the answer. It tries these reasons in order: a bottleneck, an
+ * overloaded node, an election timeout that is too short, and a failover.
+ */
 record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
 
     /** The reason; empty if the story is about no wait, or none of the usual reasons explains it. */
@@ -53,7 +56,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                         .flatMap(this::timeAmongNodes))
                 .flatMap(this::bottleneck)
                 .or(() -> overload(time))
-                .or(this::shortTimeOut)
+                .or(this::shortElectionTimeout)
                 .or(() -> failover(outage));
     }
 
@@ -164,7 +167,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
     }
 
     /** Blames an election timeout so short that candidates stood again before the replies could arrive. A granted vote shows that better than a refusal. */
-    private Optional<String> shortTimeOut() {
+    private Optional<String> shortElectionTimeout() {
         return lateReply(true).or(() -> lateReply(false));
     }
 
@@ -173,7 +176,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                 .filter(call -> story.has(OutageClaim.Candidacies.class)
                         && call.tooFew()
                         && call.peers().stream().allMatch(peer -> peer.delay() != null))
-                .flatMap(call -> candidacy(call).stream()
+                .flatMap(call -> candidacyNanos(call).stream()
                         .flatMap(nanos -> call.peers().stream()
                                 .filter(peer -> peer.why().isEmpty() == granted)
                                 .flatMap(peer -> Stream.ofNullable(peer.delay()))
@@ -186,7 +189,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
     }
 
     /** The length of the caller's candidacy, if its next one followed at once. */
-    private Optional<Long> candidacy(RollCall call) {
+    private Optional<Long> candidacyNanos(RollCall call) {
         long midNanos = (call.atNanos() + call.untilNanos()) / 2;
         List<RoleSpan> roles = judged.timeline().roles().stream()
                 .filter(role -> role.node().equals(call.caller()) && role.toNanos() > midNanos)
@@ -207,7 +210,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                 .orElse(judged.dossier())
                 .timeline();
         List<RoleSpan> leaders = timeline.leaderships().stream()
-                .filter(led -> led.fromNanos() <= time.toNanos())
+                .filter(leadership -> leadership.fromNanos() <= time.toNanos())
                 .toList();
         if (leaders.isEmpty()
                 || story.has(OutageClaim.Candidacies.class)
@@ -228,7 +231,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
         List<Span<ProcessChanged>> stops = timeline.stops().stream()
                 .filter(stop -> stop.overlapNanos(time.fromNanos(), next.fromNanos()) > 0)
                 .toList();
-        long strikes = timeline.faults().stream()
+        long faultCount = timeline.faults().stream()
                 .filter(strike -> strike.overlapNanos(time.fromNanos(), time.toNanos()) > 0)
                 .count();
         String timeOut = story.first(OutageClaim.TimedOut.class)
@@ -247,7 +250,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
         }
         long overlapNanos = time.overlapNanos(sinceNanos, next.fromNanos());
         boolean decisive = 2 * overlapNanos > time.nanos()
-                || (overlapNanos > 0 && strikes <= 1 && waitedForTimer(time));
+                || (overlapNanos > 0 && faultCount <= 1 && waitedForTimer(time));
         return decisive && former.contains(sinceNanos - 1)
                 ? Optional.of("The leader " + former.node() + fate + ", and " + next.node()
                         + (next.node().equals(former.node()) ? " led again " : " took over ")

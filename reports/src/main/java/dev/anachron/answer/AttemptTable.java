@@ -12,21 +12,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The attempts of a staged election: who won or lost, who voted, and who refused and why. */
+/** Builds the table of the attempts in a staged (scripted) election: who won or lost, who voted, and who refused and why. */
 record AttemptTable(Report report) {
-    /** @param most the number of attempts that each variant may list */
-    Table table(int most, List<String> notes) {
+    /** @param maxAttempts the limit for each variant; further attempts are only counted */
+    Table table(int maxAttempts, List<String> notes) {
         List<List<Cell>> rows = new ArrayList<>();
-        Map<List<ElectionAttempt>, String> listed = new HashMap<>();
+        Map<List<ElectionAttempt>, String> firstVariantWith = new HashMap<>();
         for (Judged judged : report.variants()) {
             Cell name = RunTable.name(judged, report);
             List<ElectionAttempt> attempts = ElectionAttempt.of(judged);
-            String same = attempts.isEmpty() ? null : listed.putIfAbsent(attempts, judged.name());
-            if (same != null) {
-                rows.add(List.of(name, Cell.EMPTY, Cell.of("The same as in ‘" + same + "’.")));
+            String earlierVariant = attempts.isEmpty() ? null : firstVariantWith.putIfAbsent(attempts, judged.name());
+            if (earlierVariant != null) {
+                rows.add(List.of(name, Cell.EMPTY, Cell.of("The same as in ‘" + earlierVariant + "’.")));
                 continue;
             }
-            for (ElectionAttempt attempt : attempts.subList(0, Math.min(most, attempts.size()))) {
+            for (ElectionAttempt attempt : attempts.subList(0, Math.min(maxAttempts, attempts.size()))) {
                 rows.add(List.of(
                         name,
                         Cell.of(SimTime.moment(attempt.atNanos())),
@@ -35,11 +35,11 @@ record AttemptTable(Report report) {
                         .forEach(
                                 sentence -> rows.add(List.of(name, Cell.EMPTY, Cell.of(sentence))));
             }
-            if (attempts.size() > most) {
+            if (attempts.size() > maxAttempts) {
                 rows.add(List.of(
                         name,
                         Cell.EMPTY,
-                        Cell.of(Counts.of(attempts.size() - most, "more attempt") + " followed.")));
+                        Cell.of(Counts.of(attempts.size() - maxAttempts, "more attempt") + " followed.")));
             }
             if (attempts.stream().anyMatch(ElectionAttempt::won)
                     && !notes.contains(ElectionAttempt.EMPTY_ENTRY)) {

@@ -28,21 +28,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The author's own sentences with the values of this run. A sentence is used only if the author
- * vouches for the set-up of every variant that it mentions, and these were tested and met their
- * expectations.
+ * Fills the blanks in the answer that a scenario's author wrote with the values of this run. A sentence is used only if
+ * every variant that it mentions has the set-up for which it was written, was really tested, and met its expectations.
+ * The empty variant name means the scenario as written.
  */
 public record AuthorTemplates(Report report) {
 
-    /**
-     * The sentences that are true for this run; none if the first is not, since the others follow
-     * it.
-     */
+    /** The sentences that are true for this run; none if the first is not, since the others follow it. */
     public static List<Part> of(Report report) {
-        AuthorTemplates spoken = new AuthorTemplates(report);
+        AuthorTemplates templates = new AuthorTemplates(report);
         List<Part> parts = new ArrayList<>();
         for (Sentence sentence : report.scenario().told().answer()) {
-            List<Part> filled = spoken.filled(sentence);
+            List<Part> filled = templates.filled(sentence);
             if (filled.isEmpty() && parts.isEmpty()) {
                 return List.of();
             }
@@ -56,12 +53,12 @@ public record AuthorTemplates(Report report) {
 
     /** Whether the scenario as written and each variant that the answer names have an expectation. */
     static boolean areChecked(Report report) {
-        AuthorTemplates spoken = new AuthorTemplates(report);
+        AuthorTemplates templates = new AuthorTemplates(report);
         return Stream.concat(
                         Stream.of(""),
                         report.scenario().told().answer().stream()
                                 .flatMap(sentence -> sentence.variants().stream()))
-                .flatMap(name -> spoken.ran(name).stream())
+                .flatMap(name -> templates.runOf(name).stream())
                 .noneMatch(judged -> judged.expectations().isEmpty());
     }
 
@@ -75,7 +72,7 @@ public record AuthorTemplates(Report report) {
             Optional<Part> filled = switch (part) {
                 case Words words -> Optional.of(new Part(words.text(), ""));
                 case Named named ->
-                    ran(named.variant()).map(judged -> new Part("‘" + judged.name() + "’", ""));
+                    runOf(named.variant()).map(judged -> new Part("‘" + judged.name() + "’", ""));
                 case Blank blank -> value(blank);
             };
             if (filled.isEmpty()) {
@@ -88,15 +85,16 @@ public record AuthorTemplates(Report report) {
 
     private boolean bearsOut(String variant) {
         return !report.scenario().told().unanswered().contains(variant)
-                && ran(variant).filter(AuthorTemplates::bearsOut).isPresent();
+                && runOf(variant).filter(AuthorTemplates::bearsOut).isPresent();
     }
 
+    /** Whether this run confirms the author's words: it met its expectations, and really tested them. */
     public static boolean bearsOut(Judged judged) {
         return judged.met() && judged.vacuity().isRealTest();
     }
 
     /** The run of a variant. The scenario as written is the variant without changes. */
-    private Optional<Judged> ran(String name) {
+    private Optional<Judged> runOf(String name) {
         return report.variants().stream()
                 .filter(judged -> name.isEmpty()
                         ? isAsWritten(judged.variant())
@@ -110,24 +108,24 @@ public record AuthorTemplates(Report report) {
     }
 
     private Optional<Part> value(Blank blank) {
-        Judged judged = ran(blank.variant()).orElseThrow();
+        Judged judged = runOf(blank.variant()).orElseThrow();
         if (blank.name().equals(Sentence.CLIENT) || blank.name().equals(Sentence.SERVER)) {
             return party(judged, blank.name()).map(name -> new Part(name, ""));
         }
-        boolean counts = MeasureWords.countsErrors(blank.name());
+        boolean countsErrors = MeasureWords.countsErrors(blank.name());
         // A count of 0 needs another sentence, unless the author expects it.
-        boolean counted = !blank.plural().isEmpty()
+        boolean mustNotBeZero = !blank.plural().isEmpty()
                 && judged.expectations().stream()
                         .noneMatch(met -> met.expectation().subject().equals(blank.name()));
         return Findings.measured(judged, blank.name())
                 .map(measured -> asInTables(measured, judged))
                 .filter(measured -> Double.isFinite(measured.value()))
-                .filter(measured -> !counted || measured.value() != 0)
+                .filter(measured -> !mustNotBeZero || measured.value() != 0)
                 .map(measured -> new Part(
-                        text(measured, blank), counts && measured.value() > 0 ? "wrong" : ""));
+                        text(measured, blank), countsErrors && measured.value() > 0 ? "wrong" : ""));
     }
 
-    /** A latency that falls on an unanswered request is at least as long as that request waited. */
+    /** Marks a percentile of latency as a lower bound if it falls on an unanswered request, as the tables do. */
     private static Measured asInTables(Measured measured, Judged judged) {
         return ShownLatency.of(measured.measure(), judged.dossier())
                 .map(ShownLatency::value)

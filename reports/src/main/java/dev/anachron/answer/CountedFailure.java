@@ -25,16 +25,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A failure that a page can count over seeds, and whether one run had it.
+ * A kind of failure, such as stale reads or a broken promise, and whether one run had it. A page that repeats a variant
+ * with other seeds counts these. The static methods list a run's failures and choose those to count.
  *
  * @param name a key that is the same for each seed
- * @param noun the thing that a run tests
+ * @param noun the promise or measure, in words
  * @param clause what is said of a variant that has the failure: {@code has stale reads}
  */
 public record CountedFailure(String name, String noun, String clause, State state) {
     private static final String OUTAGE = "long-outage";
 
-    /** What one run says about a failure. */
+    /** Whether one run had the failure. */
     public enum State {
         FAILED,
         KEPT,
@@ -65,32 +66,32 @@ public record CountedFailure(String name, String noun, String clause, State stat
 
     /** The names of the failures that a variant's card shows, the main one first. */
     public static List<String> shown(Judged judged, RunSummary summary) {
-        VariantSummary shown = summary.variant(judged);
-        Optional<String> asked =
-                shown.wrong() ? Optional.of(nameIn(judged, shown.subject())) : Optional.empty();
+        VariantSummary variant = summary.variant(judged);
+        Optional<String> askedFailure =
+                variant.wrong() ? Optional.of(nameIn(judged, variant.subject())) : Optional.empty();
         Optional<String> other = VariantWords.otherHarm(
-                        Harm.named(judged), shown.subject(), shown.status(), Prices.NONE)
+                        Harm.named(judged), variant.subject(), variant.status(), Prices.NONE)
                 .filter(harm -> !harm.is(Known.OUTAGE))
                 .map(Subject::key);
-        return Stream.concat(asked.stream(), other.stream()).distinct().toList();
+        return Stream.concat(askedFailure.stream(), other.stream()).distinct().toList();
     }
 
     /** The names of the failures to count: the variant's own, and the one that the page is about. */
     public static List<String> asked(Judged judged, Report report, RunSummary summary) {
         Subject subject = summary.subject();
-        List<String> known =
+        List<String> countable =
                 all(judged, subject).stream().map(CountedFailure::name).toList();
         List<String> names = new ArrayList<>(shown(judged, summary));
         if (!summary.variant(judged).wrong()) {
             names.add(
-                    known.contains(subject.key())
+                    countable.contains(subject.key())
                             ? subject.key()
                             : Failure.of(report)
                                     .filter(failure -> failure.isCuredBy(judged))
                                     .map(failure -> nameIn(failure.judged(), failure.broken()))
                                     .orElse(subject.key()));
         }
-        names.retainAll(known);
+        names.retainAll(countable);
         if (names.isEmpty()) {
             if (LongestOutage.isLong(judged)) {
                 names.add(OUTAGE);
@@ -130,7 +131,7 @@ public record CountedFailure(String name, String noun, String clause, State stat
                 Math.abs(errors.value()) > 0 ? State.FAILED : stateIfAbsent(judged, tested));
     }
 
-    /** The worse side of an expected bound is the failure, whichever side the variant should be on. */
+    /** The failure for an expected bound on a cost: a value on the worse side of the bound, even if the author expects that side. */
     private static Optional<CountedFailure> ofCost(Judged judged, Subject subject) {
         return judged.expectations().stream()
                 .filter(met -> Subject.of(met.expectation()).equals(subject)
@@ -151,11 +152,11 @@ public record CountedFailure(String name, String noun, String clause, State stat
                 && limit.relation() != Relation.EQUAL) {
             boolean lessIsWorse =
                     Measures.named(name).filter(Measure::moreIsBetter).isPresent();
-            boolean boundIsLow =
+            boolean equalCountsAsLow =
                     limit.relation() == Relation.MORE || limit.relation() == Relation.AT_MOST;
             Relation worse = lessIsWorse
-                    ? (boundIsLow ? Relation.AT_MOST : Relation.LESS)
-                    : (boundIsLow ? Relation.MORE : Relation.AT_LEAST);
+                    ? (equalCountsAsLow ? Relation.AT_MOST : Relation.LESS)
+                    : (equalCountsAsLow ? Relation.MORE : Relation.AT_LEAST);
             clause = "has ‘" + noun + " " + worse.sign() + " "
                     + expectation.written().bound() + "’";
             failed = expected.met() == (worse == limit.relation());

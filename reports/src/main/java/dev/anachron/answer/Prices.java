@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a setting pays beside another: the cell of the table with the most missing answers, and that with the greatest ratio
- * of latencies. Each is a clause, and empty if no cell is clearly worse.
+ * Words what one setting of a comparison costs relative to another: "the median write took 40 ms, instead of 2 ms".
+ * {@code answers} is the clause on the greatest loss of answered requests, and {@code latency} that on the greatest
+ * slowdown. Each is empty if nothing is clearly worse.
  */
 record Prices(String answers, String latency) {
     static final Prices NONE = new Prices("", "");
 
+    /** One cell of the table of requests, in the priced setting ({@code own}) and in the other one. */
     private record Compared(RequestColumn column, Row own, Row other) {
         double missing() {
             return column.in(other).value() - column.in(own).value();
@@ -56,30 +58,30 @@ record Prices(String answers, String latency) {
 
     static Prices of(ResultTables tables, Setting own, Setting other) {
         ComparisonTable table = tables.requests();
-        List<Row> theirs =
+        List<Row> otherRows =
                 table.rows().stream().filter(row -> row.setting().equals(other)).toList();
         List<Row> rows =
                 table.rows().stream().filter(row -> row.setting().equals(own)).toList();
         boolean shareFault = rows.stream()
                 .map(Row::phase)
                 .filter(Phase::isDuring)
-                .anyMatch(theirs.stream().map(Row::phase).toList()::contains);
+                .anyMatch(otherRows.stream().map(Row::phase).toList()::contains);
         List<Compared> all = rows.stream()
-                .flatMap(row -> theirs.stream()
+                .flatMap(row -> otherRows.stream()
                         .filter(theirRow -> theirRow.clients().equals(row.clients())
                                 && correspond(row.phase(), theirRow.phase(), shareFault))
                         .flatMap(theirRow -> RequestColumn.ALL.stream()
                                 .map(column -> new Compared(column, row, theirRow))))
                 // The subject's value would only be repeated.
                 .filter(compared -> rows.size() > 1
-                        || theirs.size() > 1
+                        || otherRows.size() > 1
                         || !compared.column.shows(tables.subject()))
                 .toList();
         Optional<Compared> answers = all.stream()
                 .filter(compared -> compared.column.statistic() == Statistic.ANSWERED
                         && compared.missing() > RequestColumn.CLEAR_POINTS)
                 .max(Comparator.comparingDouble(Compared::missing));
-        // Of similar ratios the first is named, since a price of the healthy time is always paid.
+        // Of similar ratios the earliest phase wins, since a cost without faults is always paid.
         Optional<Compared> latency = all.stream()
                 .filter(compared -> compared.column.statistic() == Statistic.MEDIAN
                         || (compared.column.statistic() == Statistic.P99
@@ -92,7 +94,7 @@ record Prices(String answers, String latency) {
                 latency.map(compared -> compared.clause(table)).orElse(""));
     }
 
-    /** Settings that share no fault compare the times of their own, and the only row of a control stands for each time. */
+    /** Whether two phases are compared. Without a shared fault, any two "during" phases match, and an undivided run matches every phase. */
     private static boolean correspond(Phase phase, Phase other, boolean shareFault) {
         return shareFault
                 ? phase.equals(other)
@@ -103,21 +105,21 @@ record Prices(String answers, String latency) {
 
     /** For short scripts, the step whose wait grew most. */
     static Prices ofSteps(Judged own, Judged other) {
-        List<Operation> theirs = new ArrayList<>(Steps.operations(other));
+        List<Operation> otherSteps = new ArrayList<>(Steps.operations(other));
         String price = "";
-        double greatest = Findings.CLEARLY_WORSE;
+        double greatestRatio = Findings.CLEARLY_WORSE;
         for (Operation step : Steps.operations(own)) {
-            Operation same = theirs.stream()
+            Operation same = otherSteps.stream()
                     .filter(theirStep -> theirStep.client().equals(step.client())
                             && theirStep.command().equals(step.command()))
                     .findFirst()
                     .orElse(null);
             long nanos = RequestWaits.waitNanos(step, own.dossier().endNanos());
             if (same != null
-                    && theirs.remove(same)
+                    && otherSteps.remove(same)
                     && same.ok()
-                    && nanos > greatest * same.latencyNanos()) {
-                greatest = (double) nanos / Math.max(1, same.latencyNanos());
+                    && nanos > greatestRatio * same.latencyNanos()) {
+                greatestRatio = (double) nanos / Math.max(1, same.latencyNanos());
                 price = Steps.name(step) + " at " + SimTime.moment(step.invokedNanos()) + " took "
                         + SimTime.length(nanos) + (step.ok() ? "" : " without a result")
                         + ", instead of " + SimTime.length(same.latencyNanos());

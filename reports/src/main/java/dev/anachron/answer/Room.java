@@ -3,7 +3,7 @@ package dev.anachron.answer;
 import java.util.function.Predicate;
 
 /**
- * The room that the tables of a result have.
+ * How much space the tables of a result may take, in the page or in a terminal.
  *
  * @param brief whether columns that say nothing are left out, and rows that are alike are printed once
  * @param rows the greatest number of rows in a table

@@ -28,41 +28,44 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The answer without an author: the words for the story's variant, and for the one that differs most on the subject. */
+/**
+ * Derives the answer from a run's results, without the author's sentences. It describes the main variant, whose story
+ * is told, and then the variant that differs most from it on the subject.
+ */
 final class RunAnswer {
     private static final int ATTEMPTS_AT_MOST = 2;
 
     private final Report report;
     private final ResultTables tables;
-    private final Outcome first;
+    private final Outcome mainOutcome;
 
     RunAnswer(Report report) {
         this.report = report;
         this.tables = ResultTables.of(report);
-        this.first = tables.outcomes().get(report.summary().main());
+        this.mainOutcome = tables.outcomes().get(report.summary().main());
     }
 
     List<Part> parts() {
         VariantSummary shown = report.summary().variant(report.main());
         // The winners of all variants of a staged election share a sentence.
-        Optional<Outcome> contrast = tables.contrast(tables.outcomes(), first)
+        Optional<Outcome> contrast = tables.contrast(tables.outcomes(), mainOutcome)
                 .filter(_ -> shown.lead() != Lead.ATTEMPTS);
-        boolean cost = Subjects.shown(report, report.main()).status() == Status.UNKNOWN;
+        boolean isAboutCost = Subjects.shown(report, report.main()).status() == Status.UNKNOWN;
         VariantWords main = words(
-                first,
+                mainOutcome,
                 new AnswerCauses(report.main(), shown).text(),
-                contrast.filter(_ -> cost).map(other -> prices(first, other)).orElse(Prices.NONE));
-        List<String> sentences = new ArrayList<>(sentences(first, main));
+                contrast.filter(_ -> isAboutCost).map(other -> prices(mainOutcome, other)).orElse(Prices.NONE));
+        List<String> sentences = new ArrayList<>(sentences(mainOutcome, main));
         contrast.ifPresent(other ->
-                sentences.addAll(sentences(other, words(other, "", prices(other, first)))));
-        boolean plain = !tables.isAsked()
+                sentences.addAll(sentences(other, words(other, "", prices(other, mainOutcome)))));
+        boolean onlyRepeatsTable = !tables.isAsked()
                 && report.summary().nothingBroke()
                 && main.cause().isEmpty()
                 && shown.lead() == Lead.SUBJECT;
         return IntStream.range(0, sentences.size())
                 .mapToObj(i -> new Part(
                         (i == 0 ? "" : " ") + sentences.get(i),
-                        plain ? Part.TABLE : i == 0 && shown.wrong() ? "wrong" : ""))
+                        onlyRepeatsTable ? Part.TABLE : i == 0 && shown.wrong() ? "wrong" : ""))
                 .toList();
     }
 
@@ -80,7 +83,7 @@ final class RunAnswer {
         Judged judged = judged(outcome);
         VariantSummary shown = Subjects.shown(report, judged);
         Optional<Subject> harm = VariantWords.otherHarm(
-                outcome.harmsBeyond(first), shown.subject(), shown.status(), prices);
+                outcome.harmsBeyond(mainOutcome), shown.subject(), shown.status(), prices);
         String other = harm.map(subject -> ResultSentences.clause(judged, subject))
                 .or(() -> ResultSentences.reservation(judged, shown))
                 .orElse("");
@@ -89,7 +92,7 @@ final class RunAnswer {
                 && shown.lead() == Lead.OUTAGE
                 && !shown.subject().isOfWaits();
         return new VariantWords(
-                value(judged, shown, outcome.equals(first)),
+                resultClauses(judged, shown, outcome.equals(mainOutcome)),
                 causeOfHarm ? "" : cause,
                 causeOfHarm
                         ? Texts.closed(ResultSentences.clause(judged, Known.OUTAGE)) + " " + cause
@@ -108,23 +111,23 @@ final class RunAnswer {
         }
         return (subject.isOfStaleness() || subject.is(Known.OUTAGE))
                 ? outcome.cost(subject) == 0
-                : outcome.cost(subject) < first.cost(subject);
+                : outcome.cost(subject) < mainOutcome.cost(subject);
     }
 
     /** The clauses on a variant's result. Those on staged elections and on a script's steps come first. */
-    private List<String> value(Judged judged, VariantSummary shown, boolean ofStory) {
+    private List<String> resultClauses(Judged judged, VariantSummary shown, boolean isMain) {
         List<String> clauses = new ArrayList<>();
         boolean staged = shown.lead() == Lead.ATTEMPTS || shown.lead() == Lead.LAST_STEP;
         if (staged && ElectionAttempt.areStaged(judged)) {
             clauses.addAll(attempts(judged));
         }
         if (staged && !Steps.operations(judged).isEmpty()) {
-            Steps.outcomes(judged).stream().limit(ofStory ? 2 : 1).forEach(clauses::add);
+            Steps.outcomes(judged).stream().limit(isMain ? 2 : 1).forEach(clauses::add);
         }
         if (clauses.isEmpty() || tables.isAsked() || shown.wrong()) {
             clauses.add(ResultSentences.clause(judged, shown.subject()));
         }
-        if (ofStory && !staged && !tables.isAsked() && report.summary().nothingBroke()) {
+        if (isMain && !staged && !tables.isAsked() && report.summary().nothingBroke()) {
             absentHarms().ifPresent(clauses::addFirst);
         }
         return clauses;
@@ -147,10 +150,10 @@ final class RunAnswer {
         String others = ElectionWinners.ofEach(report.variants().stream()
                 .filter(variant -> !variant.equals(judged))
                 .toList());
-        String where = report.variants().size() == 2 ? "variant, " : "variants, ";
+        String variantsWord = report.variants().size() == 2 ? "variant, " : "variants, ";
         return others.isEmpty()
                 ? winners.withAttempts(ATTEMPTS_AT_MOST)
-                : List.of(winners.withVotes(), "in the other " + where + others);
+                : List.of(winners.withVotes(), "in the other " + variantsWord + others);
     }
 
     /** A variant's words as sentences. A cause, or a clause on an election, may begin with a node's name, which a capital would change. */

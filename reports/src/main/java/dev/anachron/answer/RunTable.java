@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The numbers with which every run and sweep ends, in the terminal and in the page.
+ * The tables with which every run and sweep ends, as texts for the terminal and the page.
  *
  * @param parts the steps of a script, the requests of each client group, and the outcome of each variant
  * @param notes sentences on how to read them
@@ -35,11 +35,11 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
         parts = parts.stream().filter(table -> !table.rows().isEmpty()).toList();
     }
 
-    /** Staged elections and short scripts have tables of their own, before the two of every result. */
+    /** The tables of a run: those of a script's steps and of elections, if any, then the tables of requests and of variants. */
     public static RunTable of(Report report, Room room) {
         List<String> notes = new ArrayList<>();
         int attempts = room.brief() ? ATTEMPTS_AT_MOST : room.rows();
-        List<Table> own = List.of(
+        List<Table> leadingTables = List.of(
                 new StepTable(report).table(room.brief(), notes),
                 new AttemptTable(report).table(attempts, room.brief() ? new ArrayList<>() : notes),
                 new LeaderTable(report).table());
@@ -48,18 +48,18 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
                         ? report.summary().sentences(Warning.Kind.TABLE)
                         : report.summary().sentences(Warning.Kind.TABLE, Warning.Kind.DEFINITION));
         ResultTables tables = ResultTables.of(report);
-        return of(tables, own, VariantTable.fitting(tables, room, _ -> {}), notes, room);
+        return of(tables, leadingTables, VariantTable.fitting(tables, room, _ -> {}), notes, room);
     }
 
     static RunTable of(
             ResultTables tables,
-            List<Table> own,
+            List<Table> leadingTables,
             VariantTable variants,
             List<String> notes,
             Room room) {
         RequestTable requests = new RequestTable(tables, room);
         return new RunTable(
-                Stream.of(own, requests.parts(), List.of(variants.table(room.rows())))
+                Stream.of(leadingTables, requests.parts(), List.of(variants.table(room.rows())))
                         .flatMap(List::stream)
                         .toList(),
                 Stream.concat(requests.notes().stream(), notes.stream()).toList(),

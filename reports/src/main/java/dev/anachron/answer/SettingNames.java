@@ -10,7 +10,7 @@ import dev.anachron.report.Texts;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** How tables and sentences name a variant with its varied values. The only setting of a result needs no name. */
+/** Names a setting (a variant with its varied values) in table columns and in sentences. A result with a single setting needs no name. */
 final class SettingNames {
     private SettingNames() {}
 

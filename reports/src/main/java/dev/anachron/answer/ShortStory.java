@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A story cut to fault, cause, harm and rerun.
+ * A story shortened to its main steps: the fault, the cause and the harm, followed by the result of a rerun.
  *
  * @param heading the verdict; empty if the last step says the same
  * @param reruns the most telling result of a run without some faults; may be empty
@@ -27,7 +27,7 @@ public record ShortStory(String heading, List<Evidence> steps, String reruns) {
         if (all.list().isEmpty()) {
             return new ShortStory(focus.heading(judged), focus.steps(judged), "");
         }
-        boolean concluded = Stream.of(
+        boolean endsWithVerdict = Stream.of(
                                 Conclusion.Stale.class,
                                 Conclusion.WentBack.class,
                                 Conclusion.Lost.class,
@@ -36,7 +36,7 @@ public record ShortStory(String heading, List<Evidence> steps, String reruns) {
                 || (all.has(TransactionClaim.NoSerialOrder.class)
                         && Isolation.MAP.has(focus.finding().checker()));
         return new ShortStory(
-                concluded ? "" : focus.heading(judged),
+                endsWithVerdict ? "" : focus.heading(judged),
                 new Narrator(judged.dossier()).sentences(ShortAnswer.brief(all.list())),
                 new RerunSentences(judged, focus.finding()).mostTelling());
     }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** The result of each step of a short script. */
+/** Builds the table with the result of each step of a short script, and marks stale reads and lost writes in it. */
 record StepTable(Report report) {
     /** @param brief whether steps that went alike are printed once */
     Table table(boolean brief, List<String> notes) {
@@ -31,14 +31,15 @@ record StepTable(Report report) {
             }
         }
         if (brief && !rows.isEmpty()) {
-            Cell first = rows.getFirst().getFirst();
-            List<List<Cell>> known = rows.stream()
-                    .filter(row -> row.getFirst().equals(first))
+            // A row is variant, time, step and result, so columns 1 to 3 describe the step.
+            Cell firstVariant = rows.getFirst().getFirst();
+            List<List<Cell>> stepsOfFirst = rows.stream()
+                    .filter(row -> row.getFirst().equals(firstVariant))
                     .map(row -> row.subList(1, 4))
                     .toList();
             if (rows.removeIf(
-                    row -> !row.getFirst().equals(first) && known.contains(row.subList(1, 4)))) {
-                notes.add("Steps that went as in ‘" + first.text()
+                    row -> !row.getFirst().equals(firstVariant) && stepsOfFirst.contains(row.subList(1, 4)))) {
+                notes.add("Steps that went as in ‘" + firstVariant.text()
                         + "’ are left out; --details has all.");
             }
         }

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The sentences beside a sweep's table. They state its facts, and never guess a best setting or a cause. */
+/**
+ * Writes the sentences beside a sweep's table: the answer, the caveats, the settings that met their expectations, and
+ * commands that repeat failing runs. They never guess a best setting or a cause.
+ */
 public record SweepAnswer(Summary summary) {
     private static final int CAVEATS_AT_MOST = 4;
     private static final int NAMES_AT_MOST = 12;
@@ -35,7 +38,7 @@ public record SweepAnswer(Summary summary) {
                 : summary.design().seed(0) + ".." + summary.design().seed(summary.seeds() - 1);
     }
 
-    /** All sentences; empty if the table says all. */
+    /** All sentences; empty if there is nothing to add to the table. */
     public String text() {
         return Stream.of(facts().stream(), meetingExpectations().stream(), caveats().stream())
                 .flatMap(sentences -> sentences)
@@ -61,31 +64,31 @@ public record SweepAnswer(Summary summary) {
 
     /** What a reader must know in order to trust the numbers. */
     public List<String> caveats() {
-        Map<Warning, List<Tally>> having = new HashMap<>();
+        Map<Warning, List<Tally>> talliesWithCaveat = new HashMap<>();
         for (Tally tally : summary.tallies()) {
             for (Warning caveat : tally.caveats().keySet()) {
-                having.computeIfAbsent(caveat, _ -> new ArrayList<>()).add(tally);
+                talliesWithCaveat.computeIfAbsent(caveat, _ -> new ArrayList<>()).add(tally);
             }
         }
-        Map<Warning, Warning> counted = new HashMap<>();
-        having.forEach((caveat, tallies) -> counted.put(caveat, counted(caveat, tallies)));
+        Map<Warning, Warning> withRunCount = new HashMap<>();
+        talliesWithCaveat.forEach((caveat, tallies) -> withRunCount.put(caveat, counted(caveat, tallies)));
         Map<String, List<Warning>> byName = new LinkedHashMap<>();
         summary.tallies()
                 .forEach(tally -> byName.put(
                         name(tally),
-                        tally.caveats().keySet().stream().map(counted::get).toList()));
-        Stream<String> idle = summary.idle().entrySet().stream()
+                        tally.caveats().keySet().stream().map(withRunCount::get).toList()));
+        Stream<String> identicalRuns = summary.idle().entrySet().stream()
                 .map(same -> "‘" + same.getKey() + "’ ran the very same as ‘" + same.getValue()
                         + "’: the difference changed no event, or the variant sets its own value.");
-        return Stream.of(Warning.sentences(byName).stream(), idle)
+        return Stream.of(Warning.sentences(byName).stream(), identicalRuns)
                 .flatMap(some -> some.limit(CAVEATS_AT_MOST))
                 .toList();
     }
 
     /** Adds the number of runs, unless the caveat is in every run of the settings that have it. */
-    private static Warning counted(Warning caveat, List<Tally> having) {
-        long runs = having.stream().mapToLong(Tally::ended).sum();
-        long concerned = having.stream()
+    private static Warning counted(Warning caveat, List<Tally> talliesWithCaveat) {
+        long runs = talliesWithCaveat.stream().mapToLong(Tally::ended).sum();
+        long concerned = talliesWithCaveat.stream()
                 .mapToLong(tally -> tally.caveats().getOrDefault(caveat, 0L))
                 .sum();
         return concerned == runs
@@ -95,7 +98,7 @@ public record SweepAnswer(Summary summary) {
                         caveat.onlyIfAll());
     }
 
-    /** Names the settings whose runs met their expectations; empty if there is no choice. */
+    /** Names the settings whose runs met their expectations; empty if fewer than two settings have any. */
     public Optional<String> meetingExpectations() {
         List<Tally> judged = summary.tallies().stream()
                 .filter(tally -> !tally.cell().expectations().isEmpty())

@@ -26,7 +26,11 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** The answer of a sweep: the words for a few of its settings. It names no cause, since that needs a story. */
+/**
+ * Writes the answer of a sweep by describing a few of its settings: the failing or costliest one, or the ends of a
+ * line, and a rival for contrast. A line is the settings that differ only in the value on the chart's axis. No cause is
+ * named, since a sweep has no stories.
+ */
 record SweepFacts(Summary summary) {
     /** A setting that beats another by a smaller share may owe that to its seeds. */
     private static final double CLEAR_GAIN = 0.1;
@@ -41,35 +45,36 @@ record SweepFacts(Summary summary) {
         if (all.isEmpty()) {
             return "";
         }
-        List<Outcome> worded = new ArrayList<>();
+        List<Outcome> described = new ArrayList<>();
         Optional<Outcome> failing = all.stream().filter(this::fails).findFirst();
         if (summary.variables().axis().isPresent()) {
-            Outcome through = failing.orElse(all.getFirst());
-            worded.addAll(ofLine(
-                    all.stream().filter(outcome -> isOnLine(outcome, through)).toList()));
+            Outcome onLine = failing.orElse(all.getFirst());
+            described.addAll(notableOnLine(
+                    all.stream().filter(outcome -> isOnLine(outcome, onLine)).toList()));
         } else {
-            worded.add(failing.orElseGet(() -> Collections.max(
+            described.add(failing.orElseGet(() -> Collections.max(
                     all, Comparator.comparingDouble(outcome -> outcome.cost(tables.subject())))));
         }
-        Outcome last = worded.getLast();
+        Outcome last = described.getLast();
         tables.contrast(all.stream().filter(outcome -> areRivals(outcome, last)).toList(), last)
-                .ifPresent(worded::add);
+                .ifPresent(described::add);
         List<String> sentences = new ArrayList<>();
-        Outcome before = worded.getFirst();
-        for (Outcome outcome : new LinkedHashSet<>(worded)) {
-            // As in a run, the costliest setting is priced beside the one that it is compared with.
-            boolean costliest = outcome.equals(before)
+        Outcome previous = described.getFirst();
+        for (Outcome outcome : new LinkedHashSet<>(described)) {
+            // As in a run, the costliest setting gets its extra cost relative to the contrasting
+            // one.
+            boolean costliest = outcome.equals(previous)
                     && summary.variables().axis().isEmpty()
                     && outcome.status(tables.subject()) == Status.UNKNOWN;
-            sentences.addAll(words(outcome, before, costliest ? worded.getLast() : before)
+            sentences.addAll(words(outcome, previous, costliest ? described.getLast() : previous)
                     .sentences(SettingNames.opening(tables, outcome.setting())));
-            before = outcome;
+            previous = outcome;
         }
         return sentences.stream().map(Texts::sentence).collect(Collectors.joining(" "));
     }
 
     /** The settings at both ends of a line, which an overload ends early. A setting in between is added if only it fails, or if it is clearly the best. */
-    private List<Outcome> ofLine(List<Outcome> line) {
+    private List<Outcome> notableOnLine(List<Outcome> line) {
         ToDoubleFunction<Outcome> cost =
                 outcome -> outcome.cost(summary.tables().subject());
         Outcome first = line.getFirst();
@@ -88,7 +93,7 @@ record SweepFacts(Summary summary) {
                 : List.of(first, last);
     }
 
-    /** Variants are compared at the same values. Without variants, the values themselves compete, except that on the axis. */
+    /** Whether two settings may be contrasted: variants at the same values or, without variants, settings at the same place on the axis. */
     private boolean areRivals(Outcome outcome, Outcome other) {
         List<String> values = outcome.setting().values();
         return summary.table().namesVariants()
@@ -98,12 +103,12 @@ record SweepFacts(Summary summary) {
     }
 
     private static boolean isOnLine(Outcome outcome, Outcome other) {
-        int others = outcome.setting().values().size() - 1;
+        int axisIndex = outcome.setting().values().size() - 1;
         return outcome.setting().variant().equals(other.setting().variant())
                 && outcome.setting()
                         .values()
-                        .subList(0, others)
-                        .equals(other.setting().values().subList(0, others));
+                        .subList(0, axisIndex)
+                        .equals(other.setting().values().subList(0, axisIndex));
     }
 
     /** A setting whose requests all failed has no number, and must still be worded. */
@@ -126,20 +131,20 @@ record SweepFacts(Summary summary) {
         return summary.tallies().get(outcome.setting().index());
     }
 
-    private VariantWords words(Outcome outcome, Outcome before, Outcome cheaper) {
+    private VariantWords words(Outcome outcome, Outcome previous, Outcome cheaper) {
         Subject subject = summary.tables().subject();
         Prices prices = Prices.of(summary.tables(), outcome.setting(), cheaper.setting());
         Status status = outcome.status(subject);
-        String harm = VariantWords.otherHarm(outcome.harmsBeyond(before), subject, status, prices)
+        String harm = VariantWords.otherHarm(outcome.harmsBeyond(previous), subject, status, prices)
                 .map(other -> clause(outcome, other))
                 .orElse("");
         boolean good = !isOverloaded(outcome)
-                && (status == Status.VALID || outcome.cost(subject) < before.cost(subject));
-        return new VariantWords(value(outcome, subject), "", harm, prices, good);
+                && (status == Status.VALID || outcome.cost(subject) < previous.cost(subject));
+        return new VariantWords(resultClauses(outcome, subject), "", harm, prices, good);
     }
 
     /** The clauses on a setting's result. The winners take the place of the number of elections, which also counts those before the first fault. */
-    private List<String> value(Outcome outcome, Subject subject) {
+    private List<String> resultClauses(Outcome outcome, Subject subject) {
         Tally tally = tally(outcome);
         String value = clause(outcome, subject)
                 + (isOverloaded(outcome)
@@ -183,7 +188,7 @@ record SweepFacts(Summary summary) {
         return (hasShare ? clause(outcome, Known.STALE_SHARE) : text) + ", by up to " + age.text();
     }
 
-    /** What a number is made of, if a reader would otherwise take it for more or for less. */
+    /** A suffix that says what a number is based on, such as "(mean of 20 runs)"; empty if it cannot be misread. */
     private String basis(Outcome outcome, Subject measure) {
         String runs = Counts.grouped(outcome.runs(), "run");
         long requests = tally(outcome).failures(Quantity.of(measure.key())).all();

@@ -8,8 +8,9 @@ import dev.anachron.sweep.Quantity;
 import java.util.List;
 import java.util.Map;
 
-/** Noun phrases for what a sweep varies and measures. The first pattern that matches a key decides. */
+/** Turns the keys that a sweep varies and the names of its measures into labels: {@code cluster.nodes} becomes "number of nodes". */
 public final class SweepLabels {
+    /** Patterns for a key whose dots are spaces, each with its label. The first match wins. */
     private static final List<Map.Entry<String, String>> PATHS = List.of(
             Map.entry("cluster nodes", "number of nodes"),
             Map.entry("cluster disk write", "time of a disk write"),
@@ -43,13 +44,13 @@ public final class SweepLabels {
                 .replace('-', ' ');
     }
 
-    /** @param authors the author's own words, by the names of measures */
-    public static String ofQuantity(String name, Map<String, String> authors) {
+    /** @param authorLabels the author's own words, by the names of measures */
+    public static String ofQuantity(String name, Map<String, String> authorLabels) {
         String whole = SelectedMeasure.wholeOf(name);
         String usual = Quantity.of(name).isChance()
                 ? "chance of violating " + PromiseNouns.of(whole)
                 : MeasureWords.of(whole).noun();
-        return authors.getOrDefault(name, authors.getOrDefault(whole, usual))
+        return authorLabels.getOrDefault(name, authorLabels.getOrDefault(whole, usual))
                 + SelectedMeasure.suffix(name);
     }
 }

@@ -6,7 +6,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Rows of texts under headings. A first cell is empty if it equals the one above.
+ * A finished table for the terminal or the page: rows of texts under headings. A first cell is empty if it equals the
+ * one above.
  *
  * @param texts the number of leading columns that say what a row is about
  */
@@ -55,32 +56,32 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
 
     /** The table without the columns that are empty in every row, and with each first cell only once in a run of rows. */
     public static Table of(List<Column> columns, List<List<Cell>> rows) {
-        List<Integer> used = IntStream.range(0, columns.size())
+        List<Integer> usedColumns = IntStream.range(0, columns.size())
                 .boxed()
                 .filter(i -> rows.stream().anyMatch(row -> !row.get(i).text().isEmpty()))
                 .toList();
-        List<List<String>> shown = new ArrayList<>();
+        List<List<String>> textRows = new ArrayList<>();
         List<List<Integer>> harm = new ArrayList<>();
         Cell before = Cell.EMPTY;
         for (List<Cell> row : rows) {
             boolean repeated = row.getFirst().equals(before);
-            shown.add(used.stream()
+            textRows.add(usedColumns.stream()
                     .map(i -> i == 0 && repeated ? "" : row.get(i).text())
                     .toList());
-            harm.add(used.stream()
+            harm.add(usedColumns.stream()
                     .filter(i -> row.get(i).harm())
-                    .map(used::indexOf)
+                    .map(usedColumns::indexOf)
                     .toList());
             before = row.getFirst();
         }
-        List<Kind> kinds = used.stream().map(i -> columns.get(i).kind()).toList();
+        List<Kind> kinds = usedColumns.stream().map(i -> columns.get(i).kind()).toList();
         int texts = IntStream.range(0, kinds.size())
                 .filter(i -> kinds.get(i) == Kind.NUMBER)
                 .findFirst()
                 .orElse(kinds.size());
         return new Table(
-                used.stream().map(i -> columns.get(i).heading()).toList(),
-                shown,
+                usedColumns.stream().map(i -> columns.get(i).heading()).toList(),
+                textRows,
                 texts,
                 new Marks(kinds, harm));
     }
@@ -90,9 +91,9 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
         return of(Stream.of(headings).map(Column::words).toList(), rows);
     }
 
-    /** Leaves out a name if it and all to its left are those of the row above. The last name stays. */
+    /** Blanks each leading cell that, like all to its left, repeats the row above. The last of the {@code texts} columns is never blanked. */
     Table withoutRepeats() {
-        List<List<String>> shown = new ArrayList<>();
+        List<List<String>> textRows = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             List<String> row = new ArrayList<>(rows.get(i));
             for (int column = 0; i > 0 && column < texts - 1; column++) {
@@ -103,9 +104,9 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
                 }
                 row.set(column, "");
             }
-            shown.add(row);
+            textRows.add(row);
         }
-        return new Table(headings, shown, texts, marks);
+        return new Table(headings, textRows, texts, marks);
     }
 
     public Kind kind(int column) {

@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A leader lost its role, and no other node took over. A bare "no change" would flatter that.
+ * A leader that lost its role while no other node took over. The answer says so, because "0 leader changes" would sound
+ * like a healthy run.
  *
  * @param crashed whether a crash ended its leadership; otherwise it stepped down
  */
@@ -30,11 +31,11 @@ record UnreplacedLeader(NodeId node, boolean crashed, boolean ledAgain) {
 
     private static Stream<UnreplacedLeader> inShard(Dossier shard) {
         List<RoleSpan> all = shard.timeline().leaderships();
-        return all.stream().filter(led -> led.ended() != null).flatMap(led -> {
-            List<RoleSpan> later = all.subList(all.indexOf(led) + 1, all.size());
-            return later.stream().allMatch(next -> next.node().equals(led.node()))
+        return all.stream().filter(leadership -> leadership.ended() != null).flatMap(leadership -> {
+            List<RoleSpan> later = all.subList(all.indexOf(leadership) + 1, all.size());
+            return later.stream().allMatch(next -> next.node().equals(leadership.node()))
                     ? Stream.of(new UnreplacedLeader(
-                            led.node(), led.ended() instanceof ProcessChanged, !later.isEmpty()))
+                            leadership.node(), leadership.ended() instanceof ProcessChanged, !later.isEmpty()))
                     : Stream.empty();
         });
     }

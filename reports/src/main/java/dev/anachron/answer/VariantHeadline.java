@@ -58,12 +58,12 @@ public record VariantHeadline(String value, String what, String but, String styl
         return BEFORE_UNIT.matcher(text).replaceAll("$1\u00a0$2");
     }
 
-    /** The whole mark. */
+    /** The whole headline. */
     public String text() {
         return brief() + addition();
     }
 
-    /** The rest of the mark with its conjunction; often empty. */
+    /** The {@code but} part with its conjunction; often empty. */
     public String addition() {
         return but.isEmpty() ? "" : (wrong() ? ", and " : ", but ") + but;
     }
@@ -110,10 +110,10 @@ public record VariantHeadline(String value, String what, String but, String styl
                 VariantWords.otherHarm(Harm.named(judged), subject, shown.status(), Prices.NONE);
         String but = Texts.joined(
                 " and ",
-                harm.map(harmed -> harmed.is(Known.OUTAGE)
-                                ? "an outage of " + Findings.text(judged, harmed)
-                                        + Outcome.whose(judged, harmed)
-                                : result(judged, harmed).brief())
+                harm.map(otherHarm -> otherHarm.is(Known.OUTAGE)
+                                ? "an outage of " + Findings.text(judged, otherHarm)
+                                        + Outcome.whose(judged, otherHarm)
+                                : result(judged, otherHarm).brief())
                         .orElse(""),
                 ResultSentences.reservation(judged, shown).orElse(result.but));
         String style = shown.wrong()
@@ -154,11 +154,11 @@ public record VariantHeadline(String value, String what, String but, String styl
                 || (value > 0 && SUMS.contains(subject))
                 || promise.isPresent()) {
             // A card must not begin with a count of zero if its promise broke.
-            Subject told = promise.map(Judged.Finding::subject).orElse(subject);
-            return ofClause(ResultSentences.clause(judged, told));
+            Subject worded = promise.map(Judged.Finding::subject).orElse(subject);
+            return ofClause(ResultSentences.clause(judged, worded));
         }
         Measured measured = judged.measured(subject.key());
-        Optional<String> hidden = ShownLatency.of(subject.key(), judged.dossier())
+        Optional<String> leftOut = ShownLatency.of(subject.key(), judged.dossier())
                 .flatMap(shown -> shown.account().losses())
                 .or(measured::failuresLeftOut)
                 .filter(text ->
@@ -171,6 +171,6 @@ public record VariantHeadline(String value, String what, String but, String styl
                 + (subject.is(Known.ELECTIONS) && ElectionAttempt.areStaged(judged)
                         ? ": " + new ElectionWinners(judged).text()
                         : "");
-        return new VariantHeadline(Findings.text(judged, subject), noun, hidden.orElse(""), "");
+        return new VariantHeadline(Findings.text(judged, subject), noun, leftOut.orElse(""), "");
     }
 }

@@ -23,49 +23,52 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The table of variants as texts. A column that is equal in all rows leaves the table, and joins a line below it. */
+/**
+ * Builds the table with a row for each variant or setting, and columns for promises and measures. A column that is
+ * equal in all rows becomes part of a sentence below the table.
+ */
 final class VariantTable {
-    /** Further promises share a column. */
+    /** The most promises with a column each. Further violated ones share the column "also violated". */
     private static final int PROMISES_AT_MOST = 3;
 
     private final ResultTables tables;
     private final List<Outcome> outcomes;
-    private final Map<Column, List<Cell>> differing = new LinkedHashMap<>();
+    private final Map<Column, List<Cell>> differingColumns = new LinkedHashMap<>();
 
     /** The promises that have the same verdict in every row, by the verdict's words, such as "Violated". */
     private final Map<Cell, List<String>> equalPromises = new LinkedHashMap<>();
 
     private final List<Cell> equalNumbers = new ArrayList<>();
 
-    /** The table with as many columns as the room has, after {@code more} has added its own. */
-    static VariantTable fitting(ResultTables tables, Room room, Consumer<VariantTable> more) {
-        for (int promises = PROMISES_AT_MOST; ; promises--) {
+    /** The table with as many columns as the room has, after {@code addColumns} has added its own. */
+    static VariantTable fitting(ResultTables tables, Room room, Consumer<VariantTable> addColumns) {
+        for (int maxPromises = PROMISES_AT_MOST; ; maxPromises--) {
             VariantTable table = new VariantTable(
-                    tables, promises, !room.brief() || promises == PROMISES_AT_MOST);
-            more.accept(table);
-            if (promises == 1 || room.fits().test(table.table(room.rows()))) {
+                    tables, maxPromises, !room.brief() || maxPromises == PROMISES_AT_MOST);
+            addColumns.accept(table);
+            if (maxPromises == 1 || room.fits().test(table.table(room.rows()))) {
                 return table;
             }
         }
     }
 
-    private VariantTable(ResultTables tables, int promises, boolean leaderChanges) {
+    private VariantTable(ResultTables tables, int maxPromises, boolean withLeaderChanges) {
         this.tables = tables;
         this.outcomes = tables.outcomes();
         List<Subject> asked =
                 tables.asked().stream().filter(name -> !name.countsErrors()).toList();
-        asked.stream().filter(name -> !isColumnAbove(name)).forEach(this::addNumber);
-        addPromises(promises);
+        asked.stream().filter(name -> !isInRequestTable(name)).forEach(this::addNumber);
+        addPromises(maxPromises);
         Stream.of(
                         tables.asked().stream(),
                         outcomes.stream().flatMap(outcome -> outcome.harms().stream()),
                         Outcome.USUAL.stream())
                 .flatMap(some -> some)
                 .distinct()
-                .filter(name -> !asked.contains(name) && !isColumnAbove(name))
+                .filter(name -> !asked.contains(name) && !isInRequestTable(name))
                 .filter(name -> tables.asked().contains(name)
                         || name.is(Known.LOST_WRITES)
-                        || ((leaderChanges || !name.is(Known.LEADER_CHANGES)) && occurs(name)))
+                        || ((withLeaderChanges || !name.is(Known.LEADER_CHANGES)) && occurs(name)))
                 .forEach(this::addNumber);
         if (outcomes.stream().allMatch(outcome -> outcome.number(Known.OUTAGE).value() == 0)) {
             equalNumbers.add(Cell.of("no outage"));
@@ -80,7 +83,7 @@ final class VariantTable {
     }
 
     /** Whether the table of requests already shows the measure. It lacks the latency of a whole run if phases or clients divide its rows. */
-    private boolean isColumnAbove(Subject measure) {
+    private boolean isInRequestTable(Subject measure) {
         List<Row> rows = tables.requests().rows();
         // Without a question, the phases say more about the median than the whole run does.
         boolean unasked = measure.equals(tables.subject()) && !tables.isAsked();
@@ -121,7 +124,7 @@ final class VariantTable {
     void add(Column column, Function<Outcome, Cell> cell) {
         List<Cell> cells = outcomes.stream().map(cell).toList();
         if (cells.stream().distinct().count() > 1) {
-            differing.put(column, cells);
+            differingColumns.put(column, cells);
         } else if (!cells.getFirst().text().isEmpty()) {
             equalNumbers.add(new Cell(
                     column.heading() + " " + cells.getFirst().text(),
@@ -129,7 +132,7 @@ final class VariantTable {
         }
     }
 
-    private void addPromises(int most) {
+    private void addPromises(int limit) {
         List<String> further = new ArrayList<>();
         int columns = 0;
         for (String promise : tables.promises()) {
@@ -141,10 +144,10 @@ final class VariantTable {
                                     .count()
                             == 1) {
                 equalPromises
-                        .computeIfAbsent(opening(first), _ -> new ArrayList<>())
+                        .computeIfAbsent(verdictLabel(first), _ -> new ArrayList<>())
                         .add(PromiseNouns.of(promise)
                                 + outcomes.getFirst().inRuns(first.runs(), " runs"));
-            } else if (columns++ < most
+            } else if (columns++ < limit
                     || outcomes.stream().noneMatch(outcome -> isViolated(outcome, promise))) {
                 add(Column.words(promise), outcome -> cell(outcome, promise));
             } else {
@@ -152,14 +155,14 @@ final class VariantTable {
             }
         }
         add(Column.words("also violated"), outcome -> {
-            List<String> own = new ArrayList<>();
+            List<String> violated = new ArrayList<>();
             for (String name : further) {
                 Verdicts verdicts = outcome.promises().get(name);
                 if (verdicts != null && isViolated(outcome, name)) {
-                    own.add(PromiseNouns.of(name) + outcome.inRuns(verdicts.violated(), ""));
+                    violated.add(PromiseNouns.of(name) + outcome.inRuns(verdicts.violated(), ""));
                 }
             }
-            return new Cell(String.join(", ", own), !own.isEmpty());
+            return new Cell(String.join(", ", violated), !violated.isEmpty());
         });
     }
 
@@ -179,7 +182,7 @@ final class VariantTable {
         };
     }
 
-    private Cell opening(Verdicts verdicts) {
+    private Cell verdictLabel(Verdicts verdicts) {
         String held = tables.requests().seeds() > 1 ? "Held in these runs" : "Held in this run";
         return switch (verdicts.status()) {
             case INVALID -> new Cell("Violated", true);
@@ -188,20 +191,20 @@ final class VariantTable {
         };
     }
 
-    Table table(int most) {
+    Table table(int limit) {
         List<Column> columns = new ArrayList<>(SettingNames.columns(tables.requests()));
-        columns.addAll(differing.keySet());
+        columns.addAll(differingColumns.keySet());
         List<List<Cell>> rows = new ArrayList<>();
-        for (int i = 0; !differing.isEmpty() && i < Math.min(most, outcomes.size()); i++) {
+        for (int i = 0; !differingColumns.isEmpty() && i < Math.min(limit, outcomes.size()); i++) {
             List<Cell> row =
                     new ArrayList<>(SettingNames.cells(tables, outcomes.get(i).setting()));
-            for (List<Cell> cells : differing.values()) {
+            for (List<Cell> cells : differingColumns.values()) {
                 row.add(cells.get(i));
             }
             rows.add(row);
         }
         Table all = Table.of(columns, rows);
-        // The words of a verdict are no part of its row's name.
+        // Only the variant and the varied values name a row, although verdicts are words, too.
         int names = tables.requests().varied().size() + (tables.requests().namesVariants() ? 1 : 0);
         return new Table(all.headings(), all.rows(), Math.min(all.texts(), names), all.marks());
     }
@@ -209,20 +212,20 @@ final class VariantTable {
     /** What is equal in all rows. */
     RunTable.Common common() {
         List<Cell> line = new ArrayList<>();
-        String all = outcomes.size() == 1
+        String scope = outcomes.size() == 1
                 ? ""
                 : tables.requests().varied().isEmpty() ? " in all variants" : " in all settings";
         equalPromises.forEach((opening, nouns) -> line.addAll(List.of(
                 new Cell(
-                        opening.text() + (opening.harm() ? all : "") + ": "
+                        opening.text() + (opening.harm() ? scope : "") + ": "
                                 + String.join(", ", nouns) + ".",
                         opening.harm()),
                 Cell.of(" "))));
         for (int i = 0; i < equalNumbers.size(); i++) {
             Cell number = equalNumbers.get(i);
-            boolean opens = i == 0 && all.isEmpty();
-            line.add(Cell.of(i > 0 ? ", " : opens ? "" : Texts.capital(all.strip()) + ": "));
-            line.add(new Cell(opens ? Texts.capital(number.text()) : number.text(), number.harm()));
+            boolean startsSentence = i == 0 && scope.isEmpty();
+            line.add(Cell.of(i > 0 ? ", " : startsSentence ? "" : Texts.capital(scope.strip()) + ": "));
+            line.add(new Cell(startsSentence ? Texts.capital(number.text()) : number.text(), number.harm()));
         }
         line.add(Cell.of(equalNumbers.isEmpty() ? "" : "."));
         return new RunTable.Common(line.size() == 1 ? List.of() : List.of(line));

@@ -12,26 +12,28 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The template that words a variant in runs, cards and sweeps: value, cause, other harm and price. Empty parts are left out.
+ * Joins the parts of a variant's result into sentences, in the same order for runs, cards and sweeps: value, cause,
+ * other harm, extra costs. Empty parts are left out.
  *
  * @param value a clause on the subject, or several on a script or an election
  * @param cause whole sentences
  * @param harm a clause on the gravest other harm
- * @param good whether the rest of the text is a contrast to the value
+ * @param good whether the value is good news, so that a harm or cost follows with "but"
  */
 record VariantWords(List<String> value, String cause, String harm, Prices prices, boolean good) {
     /**
-     * The gravest harm that the value does not tell. Missing answers as a price tell an outage.
+     * The gravest harm that the clause on the subject does not already report. An outage is skipped if the prices
+     * mention missing answers.
      *
      * @param harms the gravest first
      */
     static Optional<Subject> otherHarm(
             List<Subject> harms, Subject subject, Status status, Prices prices) {
-        boolean told =
+        boolean reportsError =
                 status == Status.INVALID || (subject.isOfStaleness() && !subject.countsErrors());
         Subject counted = subject.isOfStaleness() ? Known.STALE_READS : subject;
         return harms.stream()
-                .filter(harm -> !(told && new Harm(harm).isAbout(counted)))
+                .filter(harm -> !(reportsError && new Harm(harm).isAbout(counted)))
                 // Beside a concrete error, linearizability would only displace an outage.
                 .filter(harm -> !(status == Status.INVALID && harm.is(Known.LINEARIZABLE)))
                 .filter(harm -> !harm.is(Known.OUTAGE)

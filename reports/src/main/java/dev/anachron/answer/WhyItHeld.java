@@ -41,8 +41,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains why a promise held: by the rule that a node followed here and not in the variant that broke it, and by what an
- * operation had to wait for.
+ * Writes the story of a variant that kept its promise. Its steps name the rule that a node followed here but not in the
+ * main variant, which broke the promise, and what operations had to wait for.
  */
 public final class WhyItHeld {
 
@@ -50,7 +50,7 @@ public final class WhyItHeld {
     private final Report report;
 
     /** The finding of the main variant; null for none. */
-    private final @Nullable Focus reference;
+    private final @Nullable Focus mainFailure;
 
     private final Narrator narrator;
     private final List<Evidence> steps = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class WhyItHeld {
         this.judged = judged;
         this.report = report;
         this.narrator = new Narrator(judged.dossier());
-        this.reference = report.summary().focus(report.main()).orElse(null);
+        this.mainFailure = report.summary().focus(report.main()).orElse(null);
     }
 
     /**
@@ -79,59 +79,59 @@ public final class WhyItHeld {
     }
 
     Story story() {
-        VariantHeadline mark = VariantHeadline.of(judged, report.summary());
+        VariantHeadline headline = VariantHeadline.of(judged, report.summary());
         Finding kept = kept(judged, report).orElse(null);
         if (kept == null) {
-            return mark.value().isEmpty() || mark.good()
+            return headline.value().isEmpty() || headline.good()
                     ? Story.NONE
-                    : new Story("What happened", Texts.sentence(mark.text()), List.of());
+                    : new Story("What happened", Texts.sentence(headline.text()), List.of());
         }
-        String title = kept.verdict().tested() || mark.good() ? "Why it held" : "What happened";
+        String title = kept.verdict().tested() || headline.good() ? "Why it held" : "What happened";
         List<Claim> conflict =
                 mainHasAnomaly() ? TransactionStories.ofConflict(judged.dossier()) : List.of();
         if (!conflict.isEmpty()) {
-            return new Story(title, heading(kept, mark), narrator.sentences(conflict));
+            return new Story(title, heading(kept, headline), narrator.sentences(conflict));
         }
-        if (reference != null) {
+        if (mainFailure != null) {
             Safeguards.firstDifference(judged.trace(), report.main().trace())
                     .ifPresent(path -> addStep("Unlike in ‘" + report.main().name() + "’, ", path));
         }
-        ShownRequests.counterparts(judged, reference).forEach(this::addStep);
-        if (reference == null) {
+        ShownRequests.counterparts(judged, mainFailure).forEach(this::addStep);
+        if (mainFailure == null) {
             QuorumSets.overlap(judged.dossier()).forEach(claim -> addStep("", claim));
         }
         if (steps.isEmpty()) {
             Safeguards.commonestRefusal(judged.trace()).ifPresent(path -> addStep("", path));
         }
         steps.sort(Comparator.comparingLong(Evidence::atNanos));
-        Set<String> said = new TreeSet<>();
-        steps.removeIf(step -> !said.add(step.text()));
-        return new Story(title, heading(kept, mark), List.copyOf(steps));
+        Set<String> seenTexts = new TreeSet<>();
+        steps.removeIf(step -> !seenTexts.add(step.text()));
+        return new Story(title, heading(kept, headline), List.copyOf(steps));
     }
 
     /** Whether transactions interfered in the main variant, which an abort prevents. */
     private boolean mainHasAnomaly() {
-        if (reference == null || !judged.hasTransactions()) {
+        if (mainFailure == null || !judged.hasTransactions()) {
             return false;
         }
-        Violation violation = report.main().proof(reference.finding()).violation();
+        Violation violation = report.main().proof(mainFailure.finding()).violation();
         return violation instanceof Violation.Conflict
                 || violation == Violation.Plain.MISSING_MONEY;
     }
 
     /** The kept promise, or the number of errors if these are what went wrong in the other variant. */
-    private String heading(Finding kept, VariantHeadline mark) {
-        String broken = reference == null ? "" : reference.finding().checker();
-        boolean counted = mark.good() && MeasureWords.countsErrors(broken);
+    private String heading(Finding kept, VariantHeadline headline) {
+        String broken = mainFailure == null ? "" : mainFailure.finding().checker();
+        boolean counted = headline.good() && MeasureWords.countsErrors(broken);
         String checker = counted ? broken : kept.checker();
         return checker + ": "
-                + Texts.closed(counted ? mark.brief() : kept.verdict().reason())
+                + Texts.closed(counted ? headline.brief() : kept.verdict().reason())
                 + difference(checker);
     }
 
     /** Names the variant that broke the promise. */
     private String difference(String kept) {
-        if (reference == null || !kept.equals(reference.finding().checker())) {
+        if (mainFailure == null || !kept.equals(mainFailure.finding().checker())) {
             return "";
         }
 
@@ -149,7 +149,7 @@ public final class WhyItHeld {
         String end;
         if (operation.ok()) {
             end = operation.isRead()
-                    ? ", and " + operation.servedBy() + " answered" + how(operation) + ": "
+                    ? ", and " + operation.servedBy() + " answered" + answerSource(operation) + ": "
                             + Value.brief(operation.value()) + "."
                     : ", which was acknowledged after " + after + ".";
         } else if (operation.outcome() == Outcome.FAIL && !operation.isRead()) {
@@ -188,8 +188,8 @@ public final class WhyItHeld {
         steps.add(new Evidence(operation.id(), endNanos, text, parties));
     }
 
-    /** The node's own account of its answer, unless that is a list of the replicas' versions. */
-    private String how(Operation read) {
+    /** How the node says it found its answer, as " from …"; empty if it gave no account, or only a list of the replicas' versions. */
+    private String answerSource(Operation read) {
         Fact.Served served = Exchange.of(read, judged.trace()).account();
         return served == null || !served.heard().isEmpty()
                 ? ""

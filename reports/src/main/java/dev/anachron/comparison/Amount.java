@@ -6,7 +6,8 @@ import dev.anachron.check.words.MeasureSentences;
 import java.io.Serializable;
 
 /**
- * A number of a table.
+ * A number in a table, with its unit. It may be missing or only a lower bound, and formats itself for cells and
+ * sentences.
  *
  * @param value NaN if there is none
  * @param low the lower end of the 95 % interval of a mean of runs; NaN for any other number

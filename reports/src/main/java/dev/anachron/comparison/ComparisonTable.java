@@ -20,12 +20,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A row for each variant, setting, client group and phase, in the order of phases, then settings.
+ * The numbers of the table of requests: a {@link Row} for each setting, client group and phase, sorted by phase and
+ * then by setting. It also names its phases and settings, and counts the requests that the rows leave out.
  *
  * @param varied the words for each varied value, such as {@code read quorum}; the one on the axis is the last
  * @param faults the noun for what divides the runs, such as {@code partition} or {@code faults}
- * @param writes the noun for one of them: "write" or "transaction"
- * @param namesVariants whether the names of the variants tell settings apart, or nothing else names them
+ * @param writes the noun for a writing request: "write" or "transaction"
+ * @param namesVariants whether a setting's name includes its variant: there are several, or nothing is varied
  * @param pooled whether the requests of all seeds are pooled; a stored sweep may have only the means of its runs
  */
 public record ComparisonTable(
@@ -36,7 +37,7 @@ public record ComparisonTable(
         long seeds,
         boolean namesVariants,
         boolean pooled) {
-    private static final String SEVERAL = "faults";
+    private static final String SEVERAL_FAULTS = "faults";
 
     /** A longer name of several variants would take the room of the numbers. */
     private static final int JOINED_LETTERS_AT_MOST = 30;
@@ -65,7 +66,7 @@ public record ComparisonTable(
                 rows,
                 types.size() == 1 && order.stream().filter(Phase::isDuring).count() < 2
                         ? types.getFirst().noun()
-                        : SEVERAL,
+                        : SEVERAL_FAULTS,
                 settings.values().stream().anyMatch(PooledRuns::hasTransactions)
                         ? "transaction"
                         : "write",
@@ -79,7 +80,7 @@ public record ComparisonTable(
                 true);
     }
 
-    /** The phases that have a block of rows. A control that no fault divides stands beside the others' time of each fault. */
+    /** The phases that have a block of rows. The undivided row of a variant without faults joins each "during" block instead. */
     public List<Phase> phases() {
         boolean during = rows.stream().anyMatch(row -> row.phase().isDuring());
         return rows.stream()
@@ -94,10 +95,10 @@ public record ComparisonTable(
     }
 
     private Map<Setting, List<Row>> bySetting() {
-        Map<Setting, List<Row>> own = new TreeMap<>(Comparator.comparingInt(Setting::index));
+        Map<Setting, List<Row>> rowsOfSetting = new TreeMap<>(Comparator.comparingInt(Setting::index));
         rows.forEach(row ->
-                own.computeIfAbsent(row.setting(), _ -> new ArrayList<>()).add(row));
-        return own;
+                rowsOfSetting.computeIfAbsent(row.setting(), _ -> new ArrayList<>()).add(row));
+        return rowsOfSetting;
     }
 
     public List<String> clients() {
@@ -119,7 +120,7 @@ public record ComparisonTable(
 
     /** The phase within a sentence: {@code during the partition}; empty for the only phase. */
     public String when(Phase phase) {
-        String gaps = phase.equals(Phase.AFTER) && faults.equals(SEVERAL) ? "between or " : "";
+        String gaps = phase.equals(Phase.AFTER) && faults.equals(SEVERAL_FAULTS) ? "between or " : "";
         return phase.equals(Phase.ALL) ? "" : gaps + phase.key() + " the " + fault(phase);
     }
 
@@ -153,8 +154,8 @@ public record ComparisonTable(
     public ComparisonTable distinct() {
         Map<List<Row>, List<Setting>> same = new LinkedHashMap<>();
         Grouping.by(rows.stream(), Row::setting)
-                .forEach((setting, own) -> same.computeIfAbsent(
-                                own.stream()
+                .forEach((setting, rowsOfSetting) -> same.computeIfAbsent(
+                                rowsOfSetting.stream()
                                         .map(row -> row.with(
                                                 new Setting(0, "", setting.values()), row.phase()))
                                         .toList(),
@@ -198,7 +199,7 @@ public record ComparisonTable(
 
     /** The settings with many pending or unsent requests, such as overloaded ones. */
     public List<Uncounted> uncounted() {
-        return ofEachSetting()
+        return countsPerSetting()
                 .filter(uncounted -> uncounted.hasManyPending()
                         || uncounted.unsent > MANY_UNCOUNTED * uncounted.counted)
                 .toList();
@@ -206,21 +207,21 @@ public record ComparisonTable(
 
     /** For each setting, the share of its due requests that were not sent. */
     public DoubleStream unsentShares() {
-        return ofEachSetting()
+        return countsPerSetting()
                 .mapToDouble(uncounted -> (double) uncounted.unsent
                         / (uncounted.counted + uncounted.pending + uncounted.unsent));
     }
 
-    private Stream<Uncounted> ofEachSetting() {
+    private Stream<Uncounted> countsPerSetting() {
         return bySetting().entrySet().stream()
-                .map(own -> new Uncounted(
-                        own.getKey(),
-                        own.getValue().stream()
+                .map(rowsOfSetting -> new Uncounted(
+                        rowsOfSetting.getKey(),
+                        rowsOfSetting.getValue().stream()
                                 .mapToLong(row ->
                                         row.reads().count() + row.writes().count())
                                 .sum(),
-                        own.getValue().stream().mapToLong(Row::pending).sum(),
-                        own.getValue().stream().mapToLong(Row::unsent).sum()));
+                        rowsOfSetting.getValue().stream().mapToLong(Row::pending).sum(),
+                        rowsOfSetting.getValue().stream().mapToLong(Row::unsent).sum()));
     }
 
     /** What the numbers are made of, as a sentence. */

@@ -14,7 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Chooses the faults that divide a variant's run into phases. The choice depends on the scenario, and on no run. */
+/**
+ * Chooses the faults that divide a variant's run into the phases before, during and after. The choice depends only on
+ * the scenario, never on a run. Faults that all variants share are preferred, so that their phases can be compared.
+ */
 final class DividingFaults {
     private static final int NAMED_AT_MOST = 3;
 
@@ -24,30 +27,31 @@ final class DividingFaults {
     private DividingFaults() {}
 
     /**
-     * The faults of each phase {@code DURING}, in the order of time. A control gets those of another variant.
+     * The faults of each phase {@code DURING}, in the order of time. A control (a variant without faults) gets those of
+     * another variant.
      *
      * @param rivals all variants of the scenario, even if they do not run
      */
     static Map<Phase, List<PlannedFault>> of(Variant variant, List<Variant> rivals) {
-        boolean drawn = rivals.stream().anyMatch(rival -> !rival.drawn().isNothing());
-        List<PlannedFault> own = candidates(variant.setup());
-        List<List<PlannedFault>> all = rivals.stream()
+        boolean hasRandomFaults = rivals.stream().anyMatch(rival -> !rival.drawn().isNothing());
+        List<PlannedFault> ownFaults = candidates(variant.setup());
+        List<List<PlannedFault>> faultsOfRivals = rivals.stream()
                 .map(rival -> candidates(rival.setup()))
                 .filter(faults -> !faults.isEmpty())
                 .toList();
-        List<PlannedFault> shared = (own.isEmpty() && !all.isEmpty() ? all.getFirst() : own)
+        List<PlannedFault> shared = (ownFaults.isEmpty() && !faultsOfRivals.isEmpty() ? faultsOfRivals.getFirst() : ownFaults)
                 .stream()
                         .filter(fault ->
-                                !drawn && all.stream().allMatch(planned -> has(planned, fault)))
+                                !hasRandomFaults && faultsOfRivals.stream().allMatch(planned -> has(planned, fault)))
                         .toList();
-        boolean control = own.isEmpty() && variant.drawn().isNothing();
-        if (control && (drawn || !shared.stream().allMatch(DividingFaults::isFixed))) {
+        boolean control = ownFaults.isEmpty() && variant.drawn().isNothing();
+        if (control && (hasRandomFaults || !shared.stream().allMatch(DividingFaults::isFixed))) {
             return Map.of();
         }
-        return named(shared.isEmpty() ? own : shared, drawn);
+        return namedPhases(shared.isEmpty() ? ownFaults : shared, hasRandomFaults);
     }
 
-    /** A fault that covers all requests, or ends before them, belongs to the set-up. */
+    /** The faults that may divide the run, by time. One that covers all requests, or ends before them, is part of the set-up instead. */
     private static List<PlannedFault> candidates(Setup setup) {
         Interval window = setup.measuring().window().within(new Interval(0, setup.durationNanos()));
         long startNanos = Math.max(window.fromNanos(), setup.durationNanos() / SET_UP_ONE_IN);
@@ -61,16 +65,16 @@ final class DividingFaults {
                 .toList();
     }
 
-    /** Variants often differ in the strength or the targets of a fault that they share. */
+    /** Whether a fault of this type begins at this time. Strength and targets may differ, as they often do between variants. */
     private static boolean has(List<PlannedFault> faults, PlannedFault wanted) {
         return faults.stream()
                 .anyMatch(fault -> fault.atNanos() == wanted.atNanos()
                         && fault.fault().type() == wanted.fault().type());
     }
 
-    private static Map<Phase, List<PlannedFault>> named(List<PlannedFault> faults, boolean drawn) {
+    private static Map<Phase, List<PlannedFault>> namedPhases(List<PlannedFault> faults, boolean hasRandomFaults) {
         List<List<PlannedFault>> groups = overlapping(faults);
-        if (drawn
+        if (hasRandomFaults
                 || groups.size() > NAMED_AT_MOST
                 || faults.stream().anyMatch(DividingFaults::isRepeated)) {
             return Map.of(new Phase(Phase.Part.DURING, ""), faults);
@@ -102,7 +106,7 @@ final class DividingFaults {
         return groups;
     }
 
-    /** A restart or the like only ends the fault that it overlaps. */
+    /** The name of a group of overlapping faults. A restart or the like is not named, since it only ends another fault. */
     private static String noun(List<PlannedFault> group) {
         List<String> nouns = group.stream()
                 .filter(fault -> lasts(fault) || group.size() == 1)
@@ -116,7 +120,7 @@ final class DividingFaults {
         return lasts(fault) ? SimTime.plus(fault.atNanos(), fault.forNanos()) : fault.atNanos();
     }
 
-    /** {@code Fault.lasts} is defined only for the kinds of faults that can have a duration. */
+    /** Whether the fault has a duration. {@code Fault.lasts} is not defined for the types that are excluded here. */
     static boolean lasts(PlannedFault planned) {
         return switch (planned.fault().type()) {
             case RESTART, ROLLING_RESTART, UPGRADE, TIMEOUT, TRANSFER, MEMBERSHIP, REMOVAL -> false;

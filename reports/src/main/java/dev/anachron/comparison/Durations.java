@@ -8,11 +8,12 @@ import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Durations, counted in the buckets of an HdrHistogram. A percentile is wrong by at most {@link #ERROR} of its value, and one microsecond.
+ * The latencies or ages of one run as a histogram (HdrHistogram's buckets), so that a sweep can pool many runs in
+ * little memory. A percentile is wrong by at most {@link #ERROR} of its value, and one microsecond.
  *
- * @param counts by the least microsecond of each bucket
- * @param maxNanos exact
- * @param exactNanos all of them in order for a single run; none in a sweep
+ * @param counts the number of durations in each bucket, keyed by its lower end in microseconds
+ * @param maxNanos the exact maximum
+ * @param exactNanos all durations in ascending order for a single run; none in a sweep
  */
 public record Durations(SortedMap<Long, Long> counts, long maxNanos, List<Long> exactNanos)
         implements Serializable {

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the table of variants: what the whole runs of one setting came to.
+ * The results of one setting over all its runs: verdicts, measures, harms and the longest outage. It is a row of the
+ * table of variants, and answers compare settings by its {@link #cost}.
  *
  * @param runs the runs that finished
  * @param numbers by measure; a count of errors is the sum of all runs
@@ -104,7 +105,7 @@ public record Outcome(
     }
 
     private static Amount amount(Judged.Measured measured, Judged judged) {
-        boolean share = Measures.named(measured.measure())
+        boolean isShare = Measures.named(measured.measure())
                 .filter(measure -> measure.most() == 1)
                 .isPresent();
         return ShownLatency.of(measured.measure(), judged.dossier())
@@ -113,22 +114,22 @@ public record Outcome(
                         : Amount.millis(
                                 latency.value().millis(), latency.value().over()))
                 .orElseGet(() -> Amount.of(
-                                measured.value() * (share ? 100 : 1), share ? "%" : measured.unit())
+                                measured.value() * (isShare ? 100 : 1), isShare ? "%" : measured.unit())
                         .marked(
                                 measured.result().atLeast()
                                         ? Amount.Mark.AT_LEAST
                                         : Amount.Mark.EXACT));
     }
 
-    /** Clients that queue for a lock are meant to wait, and between a few scripted steps an outage is a guess. */
+    /** The run's longest outage; null if that means nothing, as for clients that queue for a lock or for a few scripted steps. */
     public static @Nullable Unserved outage(Judged judged) {
-        Optional<LongestOutage> told = LongestOutage.of(judged);
-        boolean atLeast = told.map(LongestOutage::atLeast)
+        Optional<LongestOutage> reported = LongestOutage.of(judged);
+        boolean atLeast = reported.map(LongestOutage::atLeast)
                 .orElseGet(() -> new UnavailableFor().isLowerBound(judged.dossier(), ""));
-        boolean served = !Double.isNaN(Findings.number(judged, Known.AVAILABILITY))
+        boolean hasOutageMeasure = !Double.isNaN(Findings.number(judged, Known.AVAILABILITY))
                 && !LongestOutage.queuesForLocks(judged)
                 && OfferedLoad.showsOutages(judged);
-        return !served && told.isEmpty()
+        return !hasOutageMeasure && reported.isEmpty()
                 ? null
                 : Outages.longest(judged.dossier())
                         .map(outage -> new Unserved(
@@ -158,7 +159,7 @@ public record Outcome(
                 : " in " + Digits.grouped(count) + " of " + Digits.grouped(runs) + unit;
     }
 
-    /** Several runs compare an outage that they were asked for by its mean, as their curve does. */
+    /** The value of a measure. For the outage this is the longest one, unless several runs have a mean for it. */
     public Amount number(Subject measure) {
         Amount number = numbers.getOrDefault(measure, Amount.NONE);
         return measure.is(Known.OUTAGE) && outage != null && !isMean(measure)
@@ -186,7 +187,7 @@ public record Outcome(
         return number(subject).value() == 0 ? Status.VALID : Status.INVALID;
     }
 
-    /** How badly it does on a subject. What is unknown must not pass for good. */
+    /** A score on a subject, where lower is better. An unknown or inexact result scores badly. */
     public double cost(Subject subject) {
         Verdicts verdicts = promises.get(subject.key());
         Amount number = number(subject);

@@ -5,7 +5,7 @@ import dev.anachron.spi.Spelling;
 import java.io.Serializable;
 
 /**
- * The part of a run to which a request belongs.
+ * The part of a run to which a request belongs: before, during or after the faults.
  *
  * @param fault the noun for the fault of a phase {@code DURING}; empty if it has all faults of the run
  */

@@ -23,13 +23,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The times of the phases of one run. */
+/** Assigns the requests of one run to the phases before, during and after its faults, from the times at which these were really active. */
 public final class Phases {
     /** The union of the times in which the faults of each phase were active. */
-    private final Map<Phase, List<Interval>> active = new LinkedHashMap<>();
+    private final Map<Phase, List<Interval>> activeTimes = new LinkedHashMap<>();
 
     private final Set<FaultType> types = EnumSet.noneOf(FaultType.class);
-    private final long firstNanos;
+    private final long firstFaultNanos;
     private final Dossier run;
 
     /** @param rivals all variants of the scenario */
@@ -40,23 +40,23 @@ public final class Phases {
             List<Interval> times =
                     faults.stream().flatMap(fault -> times(fault, judged)).toList();
             all.addAll(times);
-            active.put(
+            activeTimes.put(
                     phase,
                     Interval.union(
                             times.stream().filter(time -> time.nanos() > 0).toList()));
             faults.forEach(fault -> types.add(fault.fault().type()));
         });
-        this.firstNanos = all.stream().mapToLong(Interval::fromNanos).min().orElse(SimTime.NEVER);
+        this.firstFaultNanos = all.stream().mapToLong(Interval::fromNanos).min().orElse(SimTime.NEVER);
     }
 
-    /** A control lacks the fault, and is cut where it was planned. */
+    /** When a fault was active. A variant that lacks the fault is divided at the planned times. */
     private static Stream<Interval> times(PlannedFault fault, Judged judged) {
-        int planned = judged.setup().faults().indexOf(fault);
-        return planned < 0
+        int plannedIndex = judged.setup().faults().indexOf(fault);
+        return plannedIndex < 0
                 ? Stream.of(new Interval(fault.atNanos(), DividingFaults.endNanos(fault)))
                 : judged.run().faults().stream()
-                        .filter(strike -> strike.planned() == planned)
-                        // One whose target matched no node never happened.
+                        .filter(strike -> strike.planned() == plannedIndex)
+                        // A fault whose target matched no node never happened.
                         .filter(strike -> strike.nobody().isEmpty() || strike.hadEffect())
                         .flatMap(strike -> times(strike, DividingFaults.lasts(fault), judged));
     }
@@ -75,16 +75,16 @@ public final class Phases {
                         .map(stop -> new Interval(stop.fromNanos(), stop.toNanos())));
     }
 
-    /** The phase of a wait. One that a fault catches on its way must not spoil the numbers of the healthy time. */
+    /** The phase of a request that waited for this time. Any overlap with a fault counts as "during", to keep the healthy phases clean. */
     Phase of(long fromNanos, long untilNanos) {
-        for (Map.Entry<Phase, List<Interval>> phase : active.entrySet()) {
+        for (Map.Entry<Phase, List<Interval>> phase : activeTimes.entrySet()) {
             List<Interval> times = phase.getValue();
             int next = BinarySearch.firstIndex(times, time -> time.toNanos() > fromNanos);
             if (next < times.size() && times.get(next).fromNanos() <= untilNanos) {
                 return phase.getKey();
             }
         }
-        return active.isEmpty() ? Phase.ALL : firstNanos <= untilNanos ? Phase.AFTER : Phase.BEFORE;
+        return activeTimes.isEmpty() ? Phase.ALL : firstFaultNanos <= untilNanos ? Phase.AFTER : Phase.BEFORE;
     }
 
     public Phase of(Operation request) {
@@ -113,7 +113,7 @@ public final class Phases {
 
     /** All phases that {@link #of} can give, in order. */
     List<Phase> all() {
-        return Stream.of(List.of(Phase.ALL, Phase.BEFORE), active.keySet(), List.of(Phase.AFTER))
+        return Stream.of(List.of(Phase.ALL, Phase.BEFORE), activeTimes.keySet(), List.of(Phase.AFTER))
                 .flatMap(Collection::stream)
                 .toList();
     }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Pools the requests of all runs of one setting. Its size does not depend on their number. */
+/** Adds up the {@link RunCounts} of one setting's runs into rows of the table of requests. Its memory does not grow with the number of runs. */
 public final class PooledRuns {
     private final Map<String, Map<Phase, Sums>> byClients = new LinkedHashMap<>();
     private final Set<FaultType> faults = EnumSet.noneOf(FaultType.class);
@@ -80,6 +80,7 @@ public final class PooledRuns {
         return Math.max(1, (long) Math.ceil(percentile / 100 * count - 1e-9));
     }
 
+    /** The pooled waits of one kind of request: reads, writes or lock requests. */
     private static final class Kind {
         private final Durations.Pool answered = new Durations.Pool();
         private final Durations.Pool unanswered = new Durations.Pool();
@@ -101,24 +102,25 @@ public final class PooledRuns {
                     Quantiles.exists(99, (double) count) ? at(99) : Amount.NONE);
         }
 
-        /** Refusals rank behind the answers, and silence last. It is never shown as faster than an answer. */
+        /** The latency at a percentile. Answers rank first, then refusals, then unanswered requests, which never appear faster than an answer. */
         Amount at(double percentile) {
             long rank = rank(percentile, count);
-            long silent = rank - (count - unanswered.count());
+            long unansweredRank = rank - (count - unanswered.count());
             if (count == 0) {
                 return Amount.NONE;
             } else if (rank <= answered.count()) {
                 return Amount.millis(SimTime.toMillis(answered.nanosAt(rank)), false);
             }
-            return silent <= 0
+            return unansweredRank <= 0
                     ? Amount.REFUSED
                     : Amount.millis(
                             SimTime.toMillis(
-                                    Math.max(answered.maxNanos(), unanswered.nanosAt(silent))),
+                                    Math.max(answered.maxNanos(), unanswered.nanosAt(unansweredRank))),
                             true);
         }
     }
 
+    /** The pooled counts of some clients, in one phase or in all. */
     private static final class Sums {
         private final Kind reads = new Kind();
         private final Kind writes = new Kind();

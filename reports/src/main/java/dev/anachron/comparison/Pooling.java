@@ -20,8 +20,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Which clients share a row in tables and charts. Those of different levels or regions never do, nor
- * groups that a fault tells apart by name. Finer differences get rows only if these are few.
+ * Decides which clients share a row in tables and charts: {@code ALL} of them, those of one group, those of one region,
+ * or {@code NONE}. Clients that differ in consistency level or region are kept apart, and so are groups that a fault
+ * treats differently. Smaller differences get their own rows only if these are few.
  */
 public enum Pooling {
     ALL,
@@ -30,9 +31,9 @@ public enum Pooling {
     NONE;
 
     /** The most rows for finer differences. Charts have colours for as many. */
-    private static final int FEW = 6;
+    private static final int MAX_FINE_ROWS = 6;
 
-    /** The first one that suits all settings, so that they have the same rows. */
+    /** The first pooling that suits all these set-ups, so that they have the same rows. */
     public static Pooling of(List<Setup> setups) {
         Pooling first = Stream.concat(
                         Stream.of(values())
@@ -43,7 +44,7 @@ public enum Pooling {
                 .findFirst()
                 // A large group spans regions, so a row for each client would be too many.
                 .orElseGet(() ->
-                        setups.stream().allMatch(REGIONS::keepsServicesApart) ? REGIONS : NONE);
+                        setups.stream().allMatch(REGIONS::separatesLevelsAndRegions) ? REGIONS : NONE);
         // A single row needs no name.
         return setups.stream().allMatch(setup -> first.rows(setup).size() == 1) ? ALL : first;
     }
@@ -67,13 +68,13 @@ public enum Pooling {
 
     private boolean showsAllInFewRows(Setup setup) {
         Collection<List<ClientPlan>> rows = members(setup).values();
-        return rows.size() <= FEW
+        return rows.size() <= MAX_FINE_ROWS
                 && suits(setup)
-                && sides(setup).allMatch(side -> rows.stream().allMatch(row -> isWhole(row, side)))
+                && sides(setup).allMatch(side -> rows.stream().allMatch(row -> isOnOneSide(row, side)))
                 && (this != ALL || !mergesComparedGroups(setup));
     }
 
-    /** Two groups are there to be compared, and so are a few that ask different nodes. */
+    /** Whether a single row would hide a comparison: of exactly two groups with the same kind of request, or of clients that ask different nodes. */
     private static boolean mergesComparedGroups(Setup setup) {
         Map<String, List<ClientPlan>> groups = GROUPS.members(setup);
         if (groups.size() == 2) {
@@ -93,17 +94,17 @@ public enum Pooling {
 
     private boolean suits(Setup setup) {
         Collection<List<ClientPlan>> rows = members(setup).values();
-        return keepsServicesApart(setup)
+        return separatesLevelsAndRegions(setup)
                 && sides(setup).allMatch(side -> keepsGroupsApart(rows, side, setup));
     }
 
-    private boolean keepsServicesApart(Setup setup) {
+    private boolean separatesLevelsAndRegions(Setup setup) {
         Map<String, List<ClientPlan>> rows = members(setup);
         return (this == ALL || rows.entrySet().stream().allMatch(row -> isNamed(row, setup)))
-                && rows.values().stream().allMatch(row -> areAlike(row, setup, Pooling::service));
+                && rows.values().stream().allMatch(row -> areAlike(row, setup, Pooling::levelAndRegion));
     }
 
-    /** A region cannot name a row if a client or group has its name. */
+    /** Whether the row's name selects all its clients. That fails for a region if a client or group has the same name. */
     private static boolean isNamed(Map.Entry<String, List<ClientPlan>> row, Setup setup) {
         Predicate<NodeId> meant = setup.measuring().clients(row.getKey());
         return !row.getKey().isEmpty()
@@ -111,12 +112,12 @@ public enum Pooling {
                         .allMatch(client -> meant.test(client.settings().id()));
     }
 
-    private static List<?> service(ClientPlan client, boolean reads) {
+    private static List<?> levelAndRegion(ClientPlan client, boolean reads) {
         ClientSettings.Levels levels = client.settings().levels();
         return List.of(reads ? levels.reads() : levels.writes(), client.region());
     }
 
-    /** The sets of clients that a fault treats in a way of their own. */
+    /** The sets of clients that a fault treats differently, such as the sides of a partition. */
     private static Stream<Set<String>> sides(Setup setup) {
         Set<String> clients = NONE.members(setup).keySet();
         return setup.faults().stream()
@@ -126,12 +127,12 @@ public enum Pooling {
                 .map(HashSet::new);
     }
 
-    /** A counted group stays whole here, even if the side has only some of its members. */
+    /** Whether each row is on one side of a fault, or is a single group made by {@code count}, which may span sides. */
     private static boolean keepsGroupsApart(
             Collection<List<ClientPlan>> rows, Set<String> side, Setup setup) {
         Map<NodeId, String> groups = countedClients(setup);
         return rows.stream()
-                .allMatch(row -> isWhole(row, side)
+                .allMatch(row -> isOnOneSide(row, side)
                         || row.stream()
                                         .map(client -> groups.getOrDefault(
                                                 client.settings().id(), name(client)))
@@ -141,7 +142,7 @@ public enum Pooling {
     }
 
     /** Whether the side has all of these clients or none. */
-    private static boolean isWhole(List<ClientPlan> clients, Set<String> side) {
+    private static boolean isOnOneSide(List<ClientPlan> clients, Set<String> side) {
         return clients.stream()
                         .map(client -> side.contains(name(client)))
                         .distinct()
@@ -149,7 +150,7 @@ public enum Pooling {
                 == 1;
     }
 
-    /** A reader and a writer are always alike, since they share no column. */
+    /** Whether all readers have the same traits, and all writers. Readers and writers are not compared, since they share no column. */
     private static boolean areAlike(
             List<ClientPlan> clients,
             Setup setup,

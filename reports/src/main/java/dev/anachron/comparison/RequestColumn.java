@@ -11,9 +11,12 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A column of the table of requests: its heading, its rounding, and when it says nothing. */
+/**
+ * A column of the table of requests, such as the median of reads. It gives its heading and cells, and decides whether
+ * it is worth showing and whether two cells clearly differ.
+ */
 public record RequestColumn(OperationKind kind, Statistic statistic) {
-    /** In their order. Transactions take the place of writes. */
+    /** All columns in the order of the table. Transactions take the place of writes. */
     public static final List<RequestColumn> ALL = Stream.of(
                     OperationKind.READ, OperationKind.WRITE, OperationKind.LOCK)
             .flatMap(kind -> Stream.of(Statistic.values())
@@ -24,13 +27,13 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
     /** Shares that differ by fewer percentage points are alike. */
     public static final double CLEAR_POINTS = 5;
 
-    /** Few requests decide a p99 or a maximum, so it varies more than a median. */
+    /** The factor by which two p99s or maxima clearly differ. Few requests decide them, so they vary more than medians. */
     private static final double CLEAR_IN_TAIL = 3;
 
     /** A p99 above this multiple of its median shows a tail. */
     private static final double TAIL = 5;
 
-    /** The number that the question is about must not be rounded away. */
+    /** The factor by which two values clearly differ if the question is about them. */
     private static final double CLEAR_IF_ASKED = 1.1;
 
     public enum Statistic {
@@ -86,7 +89,7 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
 
     /** Whether this column shows this measure, for whichever clients. */
     public boolean shows(Subject measure) {
-        Percentile own = statistic == Statistic.MEDIAN ? Percentile.P50 : Percentile.P99;
+        Percentile percentile = statistic == Statistic.MEDIAN ? Percentile.P50 : Percentile.P99;
         return switch (statistic) {
             case ANSWERED -> false;
             case STALE -> measure.whole().is(Known.STALE_READS, Known.STALE_SHARE);
@@ -94,7 +97,7 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
             case MEDIAN, P99 ->
                 OperationLatency.named(measure.key())
                         .filter(latency ->
-                                latency.countsAllSent() && own.equals(latency.percentile()))
+                                latency.countsAllSent() && percentile.equals(latency.percentile()))
                         .filter(latency -> kind
                                 == (latency.reads() ? OperationKind.READ : OperationKind.WRITE))
                         .isPresent();
@@ -132,7 +135,7 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
         return exact.getCount() == 1 || exact.getMax() > Findings.CLEARLY_WORSE * exact.getMin();
     }
 
-    /** Whether two rows differ too little to tell them apart. A missing number differs from none. */
+    /** Whether two rows differ too little to tell them apart. A missing number counts as alike. */
     public boolean isAlike(Row row, Row other, boolean asked) {
         Amount first = in(row);
         Amount second = in(other);

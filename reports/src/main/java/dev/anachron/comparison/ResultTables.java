@@ -25,7 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The numbers of a result: the table of requests, and the table of variants. A run is a sweep with one seed.
+ * The numbers of a run or sweep: the table of requests, and an {@link Outcome} for each setting. It also chooses the
+ * columns and promises to show, and the setting to contrast with another. A run is treated as a sweep with one seed.
  *
  * @param outcomes one for each setting
  * @param asked the measures and promises that the question is about, its subject first
@@ -33,10 +34,10 @@ import java.util.stream.Stream;
  */
 public record ResultTables(
         ComparisonTable requests, List<Outcome> outcomes, List<Subject> asked, boolean isAsked) {
-    private static final Function<Report, ResultTables> OF_REPORT = ResultTables::ofAll;
+    private static final Function<Report, ResultTables> TABLES_OF_REPORT = ResultTables::ofAllVariants;
 
-    /** The requests of a probe have no rows, since only the first few are kept. */
-    private static final List<Subject> OF_TRIALS = Stream.of(
+    /** The measures to show for a probe (many repeated trials). It keeps only its first few requests, so it has no table of them. */
+    private static final List<Subject> PROBE_MEASURES = Stream.of(
                     "stale-reads",
                     "latency.read.p50",
                     "latency.write.p50",
@@ -46,7 +47,7 @@ public record ResultTables(
             .toList();
 
     /** The promises that most readers know, the strongest first. */
-    private static final List<String> KNOWN = List.of(
+    private static final List<String> WELL_KNOWN = List.of(
             "mutual-exclusion",
             "linearizable",
             "sequential",
@@ -63,10 +64,10 @@ public record ResultTables(
 
     /** The tables of a report, which are computed once, when they are first needed. */
     public static ResultTables of(Report report) {
-        return report.derived().get(OF_REPORT, report);
+        return report.derived().get(TABLES_OF_REPORT, report);
     }
 
-    private static ResultTables ofAll(Report report) {
+    private static ResultTables ofAllVariants(Report report) {
         return of(report, report.variants());
     }
 
@@ -112,7 +113,7 @@ public record ResultTables(
         return new Setting(index, variants.get(index).variant().name(), List.of());
     }
 
-    /** Availability is a mean over clients, so only those who name it get it. */
+    /** The subjects to show, the main one first. Availability, a mean over clients, is added only if a variant has an expectation for it. */
     private static List<Subject> asked(Report report) {
         return Stream.of(
                         Stream.of(Subjects.compared(report)),
@@ -122,7 +123,7 @@ public record ResultTables(
                                 .filter(name -> report.variants().stream()
                                         .anyMatch(
                                                 variant -> variant.variant().expects(name.key()))),
-                        OF_TRIALS.stream().filter(_ -> report.main().dossier().isExcerpt()))
+                        PROBE_MEASURES.stream().filter(_ -> report.main().dossier().isExcerpt()))
                 .flatMap(some -> some)
                 .distinct()
                 .toList();
@@ -166,13 +167,13 @@ public record ResultTables(
                 ? mostKnown(outcomes.stream()
                                 .flatMap(outcome -> outcome.promises(Verdicts::kept).stream())
                                 .toList())
-                        .filter(KNOWN::contains)
+                        .filter(WELL_KNOWN::contains)
                         .toList()
                 : named;
     }
 
     private static Stream<String> mostKnown(List<String> promises) {
-        return Stream.concat(KNOWN.stream().filter(promises::contains), promises.stream())
+        return Stream.concat(WELL_KNOWN.stream().filter(promises::contains), promises.stream())
                 .limit(1);
     }
 
@@ -181,11 +182,11 @@ public record ResultTables(
     }
 
     /**
-     * The one of these, except the first, that does best on the subject, or worst if the first beats them all. Of equal ones,
-     * it has no grave harm, and comes first.
+     * The candidate to compare with {@code first}: the best on the subject, or the worst if {@code first} beats them
+     * all. In a tie, the earliest without grave harm wins.
      */
-    public Optional<Outcome> contrast(List<Outcome> some, Outcome first) {
-        List<Outcome> others = some.stream()
+    public Optional<Outcome> contrast(List<Outcome> candidates, Outcome first) {
+        List<Outcome> others = candidates.stream()
                 .filter(outcome -> !outcome.setting().equals(first.setting()) && outcome.runs() > 0)
                 .toList();
         int sign =

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Counts the requests of one run by clients and phase. */
+/** Counts the requests of one run by client group and phase, and returns them as {@link RunCounts}. */
 final class RunCounter {
     private final Dossier run;
     private final Phases phases;
@@ -37,7 +37,7 @@ final class RunCounter {
         this.exact = exact;
     }
 
-    /** The few requests that a probe keeps must not pass for all its trials. */
+    /** The counts for these rows; none if the run kept only an excerpt of its requests, which would mislead. */
     RunCounts count(List<String> clients) {
         return new RunCounts(
                 run.isExcerpt()
@@ -96,6 +96,7 @@ final class RunCounter {
             LongStream.Builder refused,
             LongStream.Builder unanswered) {}
 
+    /** Collects the counts of one phase. */
     private final class Draft {
         private final Map<OperationKind, WaitsDraft> kinds = new EnumMap<>(OperationKind.class);
         private final List<ReadStaleness> judged = new ArrayList<>();

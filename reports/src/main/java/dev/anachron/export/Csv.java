@@ -3,7 +3,7 @@ package dev.anachron.export;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Rows as RFC 4180 has them. */
+/** Formats rows of CSV (RFC 4180), and protects texts from being reinterpreted by a spreadsheet. */
 public final class Csv {
     private Csv() {}
 
@@ -21,10 +21,7 @@ public final class Csv {
         return text.matches("(?s)\\s*[-=+@].*") ? "'" + text : text;
     }
 
-    /**
-     * A name or a varied word, spelled alike in every file. A spreadsheet would also turn
-     * {@code 3-2} into a date, and {@code 007} or {@code 1e3} into another number.
-     */
+    /** Protects a name as {@link #text} does, and also keeps a spreadsheet from reading {@code 3-2} as a date, or {@code 007} as a number. */
     public static String name(String name) {
         return name.matches("\\d+([-/:eE]\\d+)+|0\\d+") ? "'" + name : text(name);
     }

@@ -7,7 +7,7 @@ import dev.anachron.result.HistoryEdn;
 import java.util.List;
 
 /**
- * A format for runs.
+ * A file format of another tool into which a run can be exported. {@link #ALL} lists them.
  *
  * @param name the format's name on the command line
  * @param beginning the first characters of every such file

@@ -29,8 +29,8 @@ import java.util.TreeMap;
 final class PlumeText {
     private final Run run;
     private final PlumeLines lines;
-    private final Map<String, Map<String, Integer>> values = new TreeMap<>();
-    private final Map<String, Set<Value>> read = new TreeMap<>();
+    private final Map<String, Map<String, Integer>> valueNumbers = new TreeMap<>();
+    private final Map<String, Set<Value>> valuesRead = new TreeMap<>();
 
     private PlumeText(Run run) {
         this.run = run;
@@ -39,7 +39,7 @@ final class PlumeText {
                 Ranks.among(run.history().operations().stream().map(Operation::process)));
         run.history()
                 .reads()
-                .forEach(operation -> read.computeIfAbsent(
+                .forEach(operation -> valuesRead.computeIfAbsent(
                                 operation.command().key(), key -> new HashSet<>())
                         .add(operation.value()));
     }
@@ -55,15 +55,15 @@ final class PlumeText {
                 throw new NotExportableException("Plume's text has reads and writes only; "
                         + operation.text() + " is neither");
             }
-            plume.number(command);
+            plume.numberValue(command);
         }
         return Content.lines(plume::write);
     }
 
-    private void number(Command command) throws NotExportableException {
+    private void numberValue(Command command) throws NotExportableException {
         if (command instanceof Command.Write write) {
             Map<String, Integer> known =
-                    values.computeIfAbsent(write.key(), key -> new TreeMap<>());
+                    valueNumbers.computeIfAbsent(write.key(), key -> new TreeMap<>());
             if (known.putIfAbsent(write.value().text(), known.size() + 1) != null) {
                 throw new NotExportableException("Plume's text tells writes by their values, but "
                         + write.value().text() + " was written to " + write.key() + " twice");
@@ -75,16 +75,16 @@ final class PlumeText {
         List<Operation> bySession = new ArrayList<>(run.history().operations());
         bySession.sort(Comparator.comparingInt(Operation::process));
         for (Operation operation : bySession) {
-            if (counts(operation)) {
+            if (isExported(operation)) {
                 out.append(line(operation));
             }
         }
     }
 
-    private boolean counts(Operation operation) {
+    private boolean isExported(Operation operation) {
         if (operation.command() instanceof Command.Write write
                 && operation.outcome() == Outcome.INFO) {
-            return read.getOrDefault(write.key(), Set.of()).contains(write.value());
+            return valuesRead.getOrDefault(write.key(), Set.of()).contains(write.value());
         }
         return operation.ok() || !operation.isRead();
     }
@@ -94,7 +94,7 @@ final class PlumeText {
         Value value = operation.command() instanceof Command.Write write
                 ? write.value()
                 : operation.value();
-        Map<String, Integer> written = values.getOrDefault(key, Map.of());
+        Map<String, Integer> written = valueNumbers.getOrDefault(key, Map.of());
         // A value that was never written needs a new number, because 0 means the initial value.
         int number = written.getOrDefault(
                 value.text(), value.equals(Value.NIL) ? 0 : written.size() + 1);

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * outcome, like its process.
  */
 final class PorcupineJson {
-    private static final int APART = 100;
+    private static final int RANK_SPACING = 100;
 
     private final Run run;
     private final Ranks<Long> ranks;
@@ -60,14 +60,14 @@ final class PorcupineJson {
         for (Collection<Operation> operations : byKey()) {
             JsonObject partition = partitions.addObject();
             JsonArray history = partition.putArray("History");
-            operations.forEach(operation -> element(operation, history.addObject()));
+            operations.forEach(operation -> putOperation(operation, history.addObject()));
             partition.putArray("PartialLinearizations");
             partition.putObject("Largest");
         }
         JsonArray annotations = node.putArray("Annotations");
         List<Long> lines = new ArrayList<>();
         for (FaultReport fault : run.faults()) {
-            annotation(fault, line(fault, lines), annotations.addObject());
+            putFault(fault, line(fault, lines), annotations.addObject());
         }
         return node;
     }
@@ -80,9 +80,9 @@ final class PorcupineJson {
                 .values();
     }
 
-    private void element(Operation operation, JsonObject node) {
+    private void putOperation(Operation operation, JsonObject node) {
         node.put("ClientId", clients.of(operation.process()));
-        interval(operation.invokedNanos(), operation.latestEffectNanos(), node);
+        putInterval(operation.invokedNanos(), operation.latestEffectNanos(), node);
         node.put("Description", operation.traceText());
         node.put(
                 "Metadata",
@@ -93,24 +93,24 @@ final class PorcupineJson {
      * The first free line for a fault, since the viewer draws all annotations with one tag on one
      * line.
      *
-     * @param until the end of the last fault in each line
+     * @param lineEnds the end of the last fault in each line
      */
-    private static int line(FaultReport fault, List<Long> until) {
+    private static int line(FaultReport fault, List<Long> lineEnds) {
         int line = 0;
-        while (line < until.size() && until.get(line) >= fault.atNanos()) {
+        while (line < lineEnds.size() && lineEnds.get(line) >= fault.atNanos()) {
             line++;
         }
-        if (line == until.size()) {
-            until.add(fault.untilNanos());
+        if (line == lineEnds.size()) {
+            lineEnds.add(fault.untilNanos());
         }
-        until.set(line, fault.untilNanos());
+        lineEnds.set(line, fault.untilNanos());
         return line;
     }
 
-    private void annotation(FaultReport fault, int line, JsonObject node) {
+    private void putFault(FaultReport fault, int line, JsonObject node) {
         node.put("ClientId", 0);
         node.put("Tag", line == 0 ? "faults" : "faults " + (line + 1));
-        interval(fault.atNanos(), fault.untilNanos(), node);
+        putInterval(fault.atNanos(), fault.untilNanos(), node);
         node.put("Description", fault.what());
         node.put("Details", fault.strike());
         node.put("Annotation", true);
@@ -118,10 +118,10 @@ final class PorcupineJson {
         node.put("BackgroundColor", "");
     }
 
-    private void interval(long fromNanos, long toNanos, JsonObject node) {
-        node.put("Start", (long) APART * ranks.of(fromNanos));
+    private void putInterval(long fromNanos, long toNanos, JsonObject node) {
+        node.put("Start", (long) RANK_SPACING * ranks.of(fromNanos));
         node.put("OriginalStart", SimTime.text(fromNanos));
-        node.put("End", (long) APART * ranks.of(toNanos));
+        node.put("End", (long) RANK_SPACING * ranks.of(toNanos));
         node.put("OriginalEnd", SimTime.text(toNanos));
     }
 }

@@ -29,19 +29,19 @@ import java.util.TreeMap;
  * asynchronous slices. The epoch of each node is a counter. Times are in microseconds.
  */
 final class TraceEvents {
-    private static final int STEPS = 1;
-    private static final int OPERATIONS = 2;
+    private static final int STEPS_THREAD = 1;
+    private static final int OPERATIONS_THREAD = 2;
     /** Not 0, which Perfetto takes for an idle Linux kernel. */
-    private static final int FAULTS = 1;
+    private static final int FAULTS_PROCESS = 1;
 
     private final Run run;
     private final Writer out;
-    private final Map<String, Integer> places = new LinkedHashMap<>();
-    private final Map<String, Step> steps = new LinkedHashMap<>();
+    private final Map<String, Integer> processIds = new LinkedHashMap<>();
+    private final Map<String, Step> openSteps = new LinkedHashMap<>();
     /** Messages of which no copy has arrived yet. */
     private final Map<Long, Sent> onTheirWay = new HashMap<>();
 
-    private final Map<Integer, FaultChanged> faults = new TreeMap<>();
+    private final Map<Integer, FaultChanged> activeFaults = new TreeMap<>();
 
     private String separator = "\n";
 
@@ -59,17 +59,17 @@ final class TraceEvents {
 
     private void write() throws IOException {
         out.append("{\"displayTimeUnit\":\"ms\",\"traceEvents\":[");
-        name("process_name", FAULTS, STEPS, "faults");
+        writeName("process_name", FAULTS_PROCESS, STEPS_THREAD, "faults");
         for (TraceEvent event : run.trace().events()) {
             event(event);
         }
-        for (Map.Entry<String, Step> last : steps.entrySet()) {
+        for (Map.Entry<String, Step> last : openSteps.entrySet()) {
             slice(last.getKey(), last.getValue(), SimTime.MICRO);
         }
         for (Operation operation : run.history().operations()) {
             operation(operation);
         }
-        for (FaultChanged open : faults.values()) { // a fault that never ended lasts until the end
+        for (FaultChanged open : activeFaults.values()) { // a fault that never ended lasts until the end
             fault(open, false, Math.max(open.atNanos(), run.simulatedNanos()));
         }
         out.append("\n]}\n");
@@ -80,15 +80,15 @@ final class TraceEvents {
             case FaultChanged fault -> {
                 fault(fault, fault.began(), fault.atNanos());
                 if (fault.began()) {
-                    faults.put(fault.fault(), fault);
+                    activeFaults.put(fault.fault(), fault);
                 } else {
-                    faults.remove(fault.fault());
+                    activeFaults.remove(fault.fault());
                 }
             }
             case Dropped dropped -> {
-                JsonObject node = node("i", place(dropped.place()), STEPS, dropped.atNanos());
-                node.put("name", "lost: " + dropped.storedText()).put("s", "t");
-                put(node);
+                JsonObject json = jsonEvent("i", processId(dropped.place()), STEPS_THREAD, dropped.atNanos());
+                json.put("name", "lost: " + dropped.storedText()).put("s", "t");
+                put(json);
             }
             case Sent sent -> {
                 step(sent);
@@ -101,22 +101,22 @@ final class TraceEvents {
             case Noted noted
             when noted.fact() instanceof Fact.Role role -> {
                 step(noted);
-                JsonObject node = node("C", place(noted.place()), STEPS, noted.atNanos());
-                node.put("name", "epoch").putObject("args").put("epoch", role.epoch());
-                put(node);
+                JsonObject json = jsonEvent("C", processId(noted.place()), STEPS_THREAD, noted.atNanos());
+                json.put("name", "epoch").putObject("args").put("epoch", role.epoch());
+                put(json);
             }
             default -> step(event);
         }
     }
 
     private void fault(FaultChanged fault, boolean begins, long atNanos) throws IOException {
-        JsonObject node = node(begins ? "b" : "e", FAULTS, STEPS, atNanos);
-        node.put("cat", "fault").put("id", fault.fault()).put("name", fault.what());
-        put(node);
+        JsonObject json = jsonEvent(begins ? "b" : "e", FAULTS_PROCESS, STEPS_THREAD, atNanos);
+        json.put("cat", "fault").put("id", fault.fault()).put("name", fault.what());
+        put(json);
     }
 
     private void step(TraceEvent event) throws IOException {
-        Step open = steps.get(event.place());
+        Step open = openSteps.get(event.place());
         if (open == null || open.atNanos() != event.atNanos()) {
             if (open != null) {
                 slice(
@@ -125,16 +125,16 @@ final class TraceEvents {
                         Math.min(SimTime.MICRO, event.atNanos() - open.atNanos()));
             }
             open = new Step(event.atNanos(), event.storedText(), new StringBuilder());
-            steps.put(event.place(), open);
+            openSteps.put(event.place(), open);
         }
         open.all().append(open.all().isEmpty() ? "" : "\n").append(event.storedText());
     }
 
     private void slice(String place, Step step, long nanos) throws IOException {
-        JsonObject node = node("X", place(place), STEPS, step.atNanos());
-        node.put("name", step.name()).put("dur", micros(nanos));
-        node.putObject("args").put("all", step.all().toString());
-        put(node);
+        JsonObject json = jsonEvent("X", processId(place), STEPS_THREAD, step.atNanos());
+        json.put("name", step.name()).put("dur", micros(nanos));
+        json.putObject("args").put("all", step.all().toString());
+        put(json);
     }
 
     /** Draws an arrow for the first copy of a message that arrives. */
@@ -148,8 +148,8 @@ final class TraceEvents {
     }
 
     private JsonObject endOfArrow(String phase, TraceEvent event, Sent sent) throws IOException {
-        JsonObject node = node(phase, place(event.place()), STEPS, event.atNanos());
-        return node.put("cat", "message")
+        JsonObject json = jsonEvent(phase, processId(event.place()), STEPS_THREAD, event.atNanos());
+        return json.put("cat", "message")
                 .put("id", sent.id())
                 .put("name", sent.message().type());
     }
@@ -157,45 +157,46 @@ final class TraceEvents {
     private void operation(Operation operation) throws IOException {
         boolean never = operation.returnedNanos() == SimTime.NEVER;
         long endNanos = never ? run.simulatedNanos() : operation.returnedNanos();
-        JsonObject node =
-                node("X", place(operation.client().name()), OPERATIONS, operation.invokedNanos());
-        node.put("dur", micros(Math.max(0, endNanos - operation.invokedNanos())));
-        node.put("cat", operation.outcome().text()).put("name", operation.traceText());
-        put(node);
+        JsonObject json =
+                jsonEvent("X", processId(operation.client().name()), OPERATIONS_THREAD, operation.invokedNanos());
+        json.put("dur", micros(Math.max(0, endNanos - operation.invokedNanos())));
+        json.put("cat", operation.outcome().text()).put("name", operation.traceText());
+        put(json);
     }
 
-    private int place(String name) throws IOException {
-        Integer known = places.get(name);
+    private int processId(String name) throws IOException {
+        Integer known = processIds.get(name);
         if (known != null) {
             return known;
         }
-        int number = places.size() + 1 + FAULTS;
-        places.put(name, number);
-        name("process_name", number, STEPS, name);
-        name("thread_name", number, STEPS, "steps");
-        name("thread_name", number, OPERATIONS, "operations");
+        int number = processIds.size() + 1 + FAULTS_PROCESS;
+        processIds.put(name, number);
+        writeName("process_name", number, STEPS_THREAD, name);
+        writeName("thread_name", number, STEPS_THREAD, "steps");
+        writeName("thread_name", number, OPERATIONS_THREAD, "operations");
         return number;
     }
 
-    private void name(String what, int process, int thread, String name) throws IOException {
-        JsonObject node = new JsonObject();
-        node.put("ph", "M").put("pid", process).put("tid", thread).put("name", what);
-        node.putObject("args").put("name", name);
-        put(node);
+    private void writeName(String what, int process, int thread, String name) throws IOException {
+        JsonObject json = new JsonObject();
+        json.put("ph", "M").put("pid", process).put("tid", thread).put("name", what);
+        json.putObject("args").put("name", name);
+        put(json);
     }
 
-    private static JsonObject node(String phase, int process, int thread, long atNanos) {
-        JsonObject node = new JsonObject();
-        node.put("ph", phase).put("pid", process).put("tid", thread).put("ts", micros(atNanos));
-        return node;
+    /** @param phase Chrome's code: X is a slice, i an instant, C a counter, b and e bound a fault, s and f bound an arrow */
+    private static JsonObject jsonEvent(String phase, int process, int thread, long atNanos) {
+        JsonObject json = new JsonObject();
+        json.put("ph", phase).put("pid", process).put("tid", thread).put("ts", micros(atNanos));
+        return json;
     }
 
     private static BigDecimal micros(long nanos) {
         return BigDecimal.valueOf(nanos, 3);
     }
 
-    private void put(JsonObject node) throws IOException {
-        out.append(separator).append(node.line());
+    private void put(JsonObject json) throws IOException {
+        out.append(separator).append(json.line());
         separator = ",\n";
     }
 }

@@ -13,10 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * As {@link PlumeText}, for transactions. Plume needs unique values, so the id of a write
- * replaces its value. A read of a list has its last item.
- */
+/** Writes transactions in the format of {@link PlumeText}. A write's id replaces its value, which must be unique. A read of a list gives its last item. */
 final class TransactionsPlume {
 
     private TransactionsPlume() {}

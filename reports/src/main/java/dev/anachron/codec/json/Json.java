@@ -14,7 +14,7 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 
-/** Jackson's generator, set up to write the same text on every machine. */
+/** Writes JSON with Jackson's generator, set up to give the same text on every machine. */
 public final class Json {
     /** Jackson writes doubles itself, since the text of the JDK differs between versions. */
     private static final JsonFactory GENERATORS = JsonFactory.builder()
@@ -55,7 +55,7 @@ public final class Json {
         return text(INDENTED, value);
     }
 
-    /** Goes through bytes, since only then Jackson escapes half a pair of surrogates. */
+    /** The value as text. It is written as bytes first, since only then does Jackson escape unpaired surrogates. */
     private static String text(ObjectWriteContext layout, JsonValue value) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try (JsonGenerator json = GENERATORS.createGenerator(layout, text)) {
