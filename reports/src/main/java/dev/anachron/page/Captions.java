@@ -13,10 +13,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Adds the notes of a scenario's author to the story of a variant. */
+/** Adds the notes of a scenario's author to the story of a variant, and marks the author's stories if they were written for another set-up. */
 final class Captions {
-    /** No program can tell whether a text still holds after a change, so these words leave it open. */
-    private static final String ORIGINAL = "Written for the original run: ";
+    /** The prefix of a story whose scenario was changed, and which may therefore be false. */
+    private static final String OUTDATED_PREFIX = "Written for the original run: ";
 
     private Captions() {}
 
@@ -36,17 +36,17 @@ final class Captions {
                 steps(Steps.among(story, judged), story, judged));
     }
 
-    /** A step of the script tells its result, so it moves to the end of its operation, unless the next step comes before that. */
+    /** The steps for the page. A script's step shows its result, so it moves to the end of its operation, unless the next step is earlier. */
     private static List<Step> steps(List<StepResult> all, List<StepResult> story, Judged judged) {
         Deque<Step> steps = new ArrayDeque<>();
-        for (StepResult told : all.reversed()) {
-            long endNanos = told.operation() < 0 || told.result().isEmpty() || story.contains(told)
-                    ? told.atNanos()
+        for (StepResult result : all.reversed()) {
+            long endNanos = result.operation() < 0 || result.result().isEmpty() || story.contains(result)
+                    ? result.atNanos()
                     : Math.min(
-                            judged.history().operation(told.operation()).returnedNanos(),
+                            judged.history().operation(result.operation()).returnedNanos(),
                             judged.dossier().endNanos());
             boolean fits = steps.isEmpty() || endNanos <= steps.getFirst().atNanos();
-            steps.addFirst(step(told, fits ? endNanos : told.atNanos()));
+            steps.addFirst(step(result, fits ? endNanos : result.atNanos()));
         }
         return List.copyOf(steps);
     }
@@ -57,22 +57,22 @@ final class Captions {
         boolean changed =
                 scenario.told().changed().size() == scenario.variants().size()
                         || scenario.told().changed().contains("");
-        return changed && !story.isEmpty() ? ORIGINAL + story : story;
+        return changed && !story.isEmpty() ? OUTDATED_PREFIX + story : story;
     }
 
-    private static Step step(StepResult told, long atNanos) {
+    private static Step step(StepResult result, long atNanos) {
         return new Step(
-                Step.time(atNanos, told.operation()),
+                Step.time(atNanos, result.operation()),
                 atNanos,
-                told.operation(),
-                new Caption(told.caption()),
-                told.result(),
-                Parties.of(told.parties()));
+                result.operation(),
+                new Caption(result.caption()),
+                result.result(),
+                Parties.of(result.parties()));
     }
 
     /** The story of a variant, with a warning if it may be false of this run. */
     static String story(Scenario scenario, Scenario.Variant variant) {
         String outdated = scenario.told().outdatedStories().get(variant.name());
-        return outdated == null ? variant.story() : ORIGINAL + outdated;
+        return outdated == null ? variant.story() : OUTDATED_PREFIX + outdated;
     }
 }

@@ -12,16 +12,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Draws the charts of the catalogues for a variant or for a whole report. Charts that exist only as files are left out if there will be no files.
+ * Draws the charts that {@code Charts} and {@code Comparisons} list, for a variant or for a whole report. Charts that
+ * exist only as files are left out if there will be no files.
  */
 final class ChartPictures {
     private ChartPictures() {}
 
     static List<Picture> of(
-            List<Chart> charts, Judged judged, List<Judged> variants, boolean files) {
+            List<Chart> charts, Judged judged, List<Judged> variants, boolean writesFiles) {
         List<Picture> pictures = new ArrayList<>();
         for (Chart chart : charts) {
-            if (files || chart.section() != Chart.Section.FILE) {
+            if (writesFiles || chart.section() != Chart.Section.FILE) {
                 List<Figure> parts = chart.parts(judged, variants);
                 for (int part = 0; part < parts.size(); part++) {
                     pictures.add(picture(chart, part, parts.get(part)));
@@ -32,9 +33,9 @@ final class ChartPictures {
     }
 
     /** The charts that compare all variants. */
-    static List<Picture> of(Report report, boolean files) {
+    static List<Picture> of(Report report, boolean writesFiles) {
         return Comparisons.ALL.stream()
-                .filter(kind -> files || kind.section() != Chart.Section.FILE)
+                .filter(kind -> writesFiles || kind.section() != Chart.Section.FILE)
                 .flatMap(kind -> kind.draw(report).map(figure -> picture(kind, 0, figure)).stream())
                 .toList();
     }

@@ -26,17 +26,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lays out a slide with one space-time diagram, or with two side by side. */
+/**
+ * Lays out a slide with one space-time diagram, or with two side by side. It also makes the steps of a reveal: copies
+ * that stop at earlier moments, so that an audience can guess the rest.
+ */
 public final class DiagramSlide {
     private static final double WIDTH = 1000;
     private static final double SEVERAL_WIDTH = 1140;
     private static final Style.Classes CLASSES = new Style.Classes("diagram");
 
-    /** The arrows show whom a client asks, and how long a message took. */
+    /** Settings that the set-up line omits unless they differ, since the arrows show whom a client asks and how long a message took. */
     private static final List<String> DRAWN_SETTINGS =
             List.of("sees", "routing", "regions", "between");
 
-    /** R and W give the quorums that the requests used, which these settings would seem to contradict. */
+    /** Settings that the set-up line omits, since they could seem to contradict the R and W that the requests really used. */
     private static final List<String> QUORUMS = List.of("read-quorum", "write-quorum");
 
     private final Report report;
@@ -101,7 +104,7 @@ public final class DiagramSlide {
 
     /** The whole slide, and then its steps. */
     List<Slide> slides(ValueColours colours) {
-        // Beside a failure, a lesser error of the cure is named, but not in the failure's colour.
+        // If one half failed, lesser errors of the other half are named, but not coloured.
         boolean contrasted = headings.stream().anyMatch(HalfHeading::wrong);
         DiagramRow row = new DiagramRow(
                 pictures,
@@ -109,39 +112,40 @@ public final class DiagramSlide {
                 judged -> !contrasted || headings.get(variants.indexOf(judged)).wrong(),
                 !wishes.bare);
         double width = pictures.size() == 1 ? WIDTH : SEVERAL_WIDTH;
-        double each = row.widthOfEach(width);
+        double halfWidth = row.widthOfEach(width);
         Slide empty = slide(true, Drawing.NONE);
         double room = Math.min(
                 empty.room(width), slide(wishes.steps.isEmpty(), Drawing.NONE).room(width));
-        double top = writeHeadings(new Canvas(), each, true);
-        double foot = row.foot().write(new Canvas(), width, 0, List.of());
-        Box body = new Box(0, top, each, Math.max(row.leastHeight(), room - top - foot));
+        double top = writeHeadings(new Canvas(), halfWidth, true);
+        double footHeight = row.foot().write(new Canvas(), width, 0, List.of());
+        Box body = new Box(0, top, halfWidth, Math.max(row.leastHeight(), room - top - footHeight));
         double scale = row.scale(body, empty.points(width));
         List<Slide> slides = new ArrayList<>();
+        // Step -1 is the finished slide.
         for (int step = -1; step < wishes.steps.size(); step++) {
-            boolean whole = step < 0;
+            boolean isFinal = step < 0;
             Canvas frame = new Canvas();
-            writeHeadings(frame, each, whole);
-            List<Long> moments = whole ? List.of() : wishes.steps.get(step);
+            writeHeadings(frame, halfWidth, isFinal);
+            List<Long> moments = isFinal ? List.of() : wishes.steps.get(step);
             row.foot().write(frame, width, body.bottom(), moments);
             if (pictures.size() > 1) {
                 frame.line(
                         new Paint(Role.FAINT, Pen.THIN),
                         new Segment(width / 2, 0, width / 2, body.bottom()));
             }
-            // The lower of title and question is filled up, so that the diagram keeps its place.
-            double spare = slide(whole, Drawing.NONE).room(width) - room;
+            // Title and question differ in height. Padding keeps the diagram in place on all steps.
+            double spare = slide(isFinal, Drawing.NONE).room(width) - room;
             Drawing drawing = frame.drawing(
                     CLASSES,
                     width,
-                    body.bottom() + foot + spare,
-                    whole ? wishes.title : "",
-                    whole ? description() : "A space-time diagram up to an open request.");
+                    body.bottom() + footHeight + spare,
+                    isFinal ? wishes.title : "",
+                    isFinal ? description() : "A space-time diagram up to an open request.");
             for (int i = 0; i < pictures.size(); i++) {
-                long untilNanos = whole ? SimTime.NEVER : moments.get(i);
+                long untilNanos = isFinal ? SimTime.NEVER : moments.get(i);
                 drawing = drawing.under(row.draw(i, body, scale, untilNanos));
             }
-            slides.add(slide(whole, Marks.moved(drawing, 0, spare)));
+            slides.add(slide(isFinal, Marks.moved(drawing, 0, spare)));
         }
         return slides;
     }
@@ -155,7 +159,7 @@ public final class DiagramSlide {
     }
 
     /** The title or the name of a variant may be the answer, so a step has only the scenario's question. */
-    private Slide slide(boolean whole, Drawing drawing) {
+    private Slide slide(boolean isFinal, Drawing drawing) {
         SetUpLine all = MessageSlides.setUp(report, variants);
         List<String> parties = pictures.stream()
                 .flatMap(picture -> picture.diagram().lanes().stream())
@@ -171,22 +175,22 @@ public final class DiagramSlide {
         return wishes.bare
                 ? Slide.bare(drawing)
                 : new Slide(
-                        whole ? wishes.title : question.isBlank() ? "What happens next?" : question,
+                        isFinal ? wishes.title : question.isBlank() ? "What happens next?" : question,
                         new SetUpLine("", shown, all.differing()),
                         "",
                         drawing,
-                        MessageSlides.source(report, whole ? variants : List.of()));
+                        MessageSlides.source(report, isFinal ? variants : List.of()));
     }
 
     /** Writes the headings of the halves, and returns their lower edge. A step of a reveal shows only the settings. */
-    private double writeHeadings(Canvas canvas, double each, boolean whole) {
+    private double writeHeadings(Canvas canvas, double halfWidth, boolean isFinal) {
         double bottom = 0;
         for (int i = 0; i < headings.size(); i++) {
             HalfHeading heading = wishes.headings.isEmpty()
                     ? headings.get(i)
-                    : headings.get(i).written(wishes.headings.get(i), each);
-            Box from = new Box(i * (each + DiagramRow.GAP), 0, each, 0);
-            double y = heading.write(canvas, whole ? canvas : new Canvas(), from, false);
+                    : headings.get(i).written(wishes.headings.get(i), halfWidth);
+            Box from = new Box(i * (halfWidth + DiagramRow.GAP), 0, halfWidth, 0);
+            double y = heading.write(canvas, isFinal ? canvas : new Canvas(), from, false);
             bottom = Math.max(bottom, y + 6);
         }
         return bottom;

@@ -16,12 +16,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * Selects the part of a transcript that explains the result of an operation: the actions of the
- * parties involved, and earlier events that still matter.
- */
+/** Selects the part of a transcript that explains the result of an operation: the actions of the parties involved, and earlier events that still matter. */
 final class Excerpt {
-    private static final int MOST_LINES = 32;
+    private static final int MAX_LINES = 32;
     private static final int ROOM_FOR_KEYS = 10;
 
     private record Picked(long index, TraceEvent event, boolean key) {}
@@ -43,7 +40,7 @@ final class Excerpt {
             parties.add(operation.client());
             Stream.ofNullable(operation.servedBy()).forEach(parties::add);
         }
-        Deque<Picked> keys = new ArrayDeque<>();
+        Deque<Picked> keyEvents = new ArrayDeque<>();
         Deque<Picked> others = new ArrayDeque<>();
         long index = 0;
         for (TraceEvent event : trace.events()) {
@@ -51,34 +48,31 @@ final class Excerpt {
                 break;
             }
             if (isKey(event, wrong, ids)) {
-                addLast(keys, new Picked(index, event, true));
+                addLast(keyEvents, new Picked(index, event, true));
             } else if (isWorthShowing(event, parties)) {
                 addLast(others, new Picked(index, event, false));
             }
             index++;
         }
-        return lines(latest(keys, others));
+        return lines(latest(keyEvents, others));
     }
 
     private static void addLast(Deque<Picked> latest, Picked newest) {
         latest.addLast(newest);
-        if (latest.size() > MOST_LINES) {
+        if (latest.size() > MAX_LINES) {
             latest.removeFirst();
         }
     }
 
-    /**
-     * The latest events of both lists, in order. Some space is reserved for key events from any
-     * time.
-     */
-    private static List<Picked> latest(Deque<Picked> keys, Deque<Picked> others) {
+    /** The latest events of both lists, in order. Some space is reserved for key events from any time. */
+    private static List<Picked> latest(Deque<Picked> keyEvents, Deque<Picked> others) {
         List<Picked> picked = new ArrayList<>();
-        int room = MOST_LINES;
-        while (room > 0 && !(keys.isEmpty() && others.isEmpty())) {
+        int room = MAX_LINES;
+        while (room > 0 && !(keyEvents.isEmpty() && others.isEmpty())) {
             boolean key = others.isEmpty()
-                    || (!keys.isEmpty()
-                            && keys.getLast().index() > others.getLast().index());
-            Picked next = key ? keys.removeLast() : others.removeLast();
+                    || (!keyEvents.isEmpty()
+                            && keyEvents.getLast().index() > others.getLast().index());
+            Picked next = key ? keyEvents.removeLast() : others.removeLast();
             if (key || room > ROOM_FOR_KEYS) {
                 picked.addFirst(next);
                 room--;
@@ -91,22 +85,20 @@ final class Excerpt {
         List<VariantView.Line> lines = new ArrayList<>();
         long previous = -1;
         for (Picked shown : picked) {
-            long left = previous < 0 ? 0 : shown.index() - previous - 1;
+            long skipped = previous < 0 ? 0 : shown.index() - previous - 1;
             String time = SimTime.text(shown.event().atNanos());
             lines.add(new VariantView.Line(
                     time,
                     shown.event().shownPlace(),
                     shown.event().shownText(),
                     shown.key(),
-                    left));
+                    skipped));
             previous = shown.index();
         }
         return List.copyOf(lines);
     }
 
-    /**
-     * Whether an event is a key event: a fault, a change of leader, or one of the two operations.
-     */
+    /** Whether an event is a key event: a fault, a change of leader, or part of the wrong operation or of the write that it missed. */
     private static boolean isKey(TraceEvent event, Operation wrong, List<Integer> decisive) {
         return switch (event) {
             case TraceEvent.FaultChanged _, TraceEvent.ProcessChanged _ -> true;
@@ -120,10 +112,7 @@ final class Excerpt {
         };
     }
 
-    /**
-     * Whether an event is worth showing. Disks and timers are left out, and of a message only its
-     * end is shown.
-     */
+    /** Whether an event is worth showing. Disks and timers are left out, and of a message only its end is shown. */
     private static boolean isWorthShowing(TraceEvent event, SortedSet<NodeId> parties) {
         return switch (event) {
             case TraceEvent.Delivered delivered ->

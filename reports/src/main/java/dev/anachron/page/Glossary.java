@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Explains each technical term in a sentence where it first appears in a page. */
+/**
+ * Explains technical terms in a page. It wraps the first occurrence of each in the HTML in a {@code <dfn>} with its
+ * meaning, and lists the meanings of the terms in a text.
+ */
 public final class Glossary {
     /**
      * A term.
@@ -95,9 +98,7 @@ public final class Glossary {
                     "cursor stability"),
             term("A failover is the replacement of a failed leader by another node.", "failover"));
 
-    /**
-     * Elements in which nothing is explained: drawings, code, and elements that react to clicks.
-     */
+    /** Elements in which nothing is explained: drawings, code, and elements that react to clicks. */
     private static final List<String> SKIPPED =
             List.of("script", "style", "svg", "code", "pre", "a", "button", "summary", "nav", "h1");
 
@@ -106,26 +107,23 @@ public final class Glossary {
 
     private final String html;
     private final StringBuilder text;
-    private final List<Term> open;
+    private final List<Term> unexplained;
 
     private Glossary(String html) {
         this.html = html;
         this.text = new StringBuilder(html.length() + 4096);
         String first = html.substring(0, Math.max(0, html.indexOf(FIRST_SCREEN)));
-        this.open = new ArrayList<>(
+        this.unexplained = new ArrayList<>(
                 TERMS.stream().filter(term -> !first.contains(term.meaning())).toList());
     }
 
-    /**
-     * The meanings of the terms in a text, in the order of their first appearance. The names of variants, in
-     * quotation marks, count too.
-     */
+    /** The meanings of the terms in a text, in the order of their first appearance. The names of variants, in quotation marks, count too. */
     static List<String> meanings(String text) {
-        String small = text.toLowerCase(Locale.ROOT).replace('‘', ' ').replace('’', ' ');
+        String lowerCase = text.toLowerCase(Locale.ROOT).replace('‘', ' ').replace('’', ' ');
         SortedMap<Integer, String> found = new TreeMap<>();
         for (Term term : TERMS) {
             term.spellings().stream()
-                    .mapToInt(spelling -> find(small, spelling))
+                    .mapToInt(spelling -> find(lowerCase, spelling))
                     .filter(place -> place >= 0)
                     .min()
                     .ifPresent(place -> found.put(place, term.meaning()));
@@ -135,14 +133,14 @@ public final class Glossary {
 
     /** The meanings of the terms on the variants' cards, each after the name of the first card with it. */
     static List<String> ofCards(List<VariantRow> rows, List<String> known) {
-        List<String> told = new ArrayList<>(known);
+        List<String> explained = new ArrayList<>(known);
         List<String> sentences = new ArrayList<>();
         for (VariantRow row : rows) {
             String prefix = "For ‘" + row.name() + "’: ";
             for (String meaning :
                     meanings(row.name() + " " + row.mark().text() + " " + row.brief())) {
-                if (!told.contains(meaning)) {
-                    told.add(meaning);
+                if (!explained.contains(meaning)) {
+                    explained.add(meaning);
                     sentences.add(prefix + meaning);
                     prefix = "";
                 }
@@ -162,17 +160,17 @@ public final class Glossary {
 
     private String explained() {
         int at = 0;
-        while (at < html.length() && !open.isEmpty()) {
+        while (at < html.length() && !unexplained.isEmpty()) {
             int tag = html.indexOf('<', at);
             int end = tag < 0 ? html.length() : tag;
-            words(html.substring(at, end));
-            at = tag < 0 ? end : tag(tag);
+            copyText(html.substring(at, end));
+            at = tag < 0 ? end : copyTag(tag);
         }
         return text.append(html, at, html.length()).toString();
     }
 
     /** Copies a tag, and its whole content if this is skipped; returns the index after it. */
-    private int tag(int at) {
+    private int copyTag(int at) {
         int end = endOfTag(at);
         String tag = html.substring(at + 1, Math.min(end, at + 12));
         for (String name : SKIPPED) {
@@ -202,19 +200,19 @@ public final class Glossary {
         return html.length();
     }
 
-    private void words(String words) {
+    private void copyText(String words) {
         if (words.isBlank()) {
             text.append(words);
             return;
         }
         // The lower case of this one letter is longer, which would shift all places.
-        String small = words.replace('İ', 'i').toLowerCase(Locale.ROOT);
+        String lowerCase = words.replace('İ', 'i').toLowerCase(Locale.ROOT);
         int from = words.length();
         int to = from;
         Term first = null;
-        for (Term term : open) {
+        for (Term term : unexplained) {
             for (String spelling : term.spellings()) {
-                int place = find(small, spelling);
+                int place = find(lowerCase, spelling);
                 if (place >= 0 && place < from) {
                     from = place;
                     to = place + spelling.strip().length();
@@ -226,14 +224,14 @@ public final class Glossary {
             text.append(words);
             return;
         }
-        open.remove(first);
+        unexplained.remove(first);
         text.append(words, 0, from)
                 .append("<dfn class=\"term\" tabindex=\"0\" data-meaning=\"")
                 .append(first.meaning())
                 .append("\">")
                 .append(words, from, to)
                 .append("</dfn>");
-        words(words.substring(to));
+        copyText(words.substring(to));
     }
 
     /** Finds the spelling as a whole word, not within a name such as {@code lease-drift}. */
@@ -241,11 +239,11 @@ public final class Glossary {
         int place = text.indexOf(spelling);
         while (place >= 0) {
             int end = place + spelling.length();
-            boolean begins = place == 0 || !joins(text.charAt(place - 1));
+            boolean begins = place == 0 || !isPartOfName(text.charAt(place - 1));
             boolean ends = end >= text.length()
                     || spelling.endsWith(" ")
                     || spelling.endsWith("=")
-                    || !joins(text.charAt(end))
+                    || !isPartOfName(text.charAt(end))
                     || (text.charAt(end) == '.'
                             && (end + 1 == text.length() || text.charAt(end + 1) == ' '));
             if (begins && ends) {
@@ -256,7 +254,7 @@ public final class Glossary {
         return -1;
     }
 
-    private static boolean joins(char letter) {
+    private static boolean isPartOfName(char letter) {
         return Character.isLetterOrDigit(letter) || "-_.‘".indexOf(letter) >= 0;
     }
 }

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The words above one half of a pair: one bold line, the outcome, and the settings in grey.
+ * The heading above one of two variants that a slide shows side by side: a bold line, the outcome, and the settings in
+ * grey. It also draws itself.
  *
  * @param lead the bold line: the author's words, else short settings, else the variant's name
  * @param settings the settings in which this half's variant differs from the other
@@ -25,19 +26,19 @@ import java.util.stream.Stream;
 record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
     private static final TextStyle BOLD = TextStyle.plain(19, true);
     private static final TextStyle GREY = TextStyle.muted(16);
-    private static final double LINE = 23;
+    private static final double LINE_HEIGHT = 23;
     private static final double GAP = 28;
 
     record Part(String words, TextStyle look) {}
 
     static HalfHeading of(Report report, Judged judged, Judged other) {
         VariantHeadline outcome = VariantHeadline.ofCard(judged, report);
-        SetUpLine own = SetUpLine.difference(judged, other);
-        boolean plain = own.isPlain() && SetUpLine.difference(other, judged).isPlain();
+        SetUpLine difference = SetUpLine.difference(judged, other);
+        boolean plain = difference.isPlain() && SetUpLine.difference(other, judged).isPlain();
         return new HalfHeading(
-                new Part(plain ? own.text() : judged.name(), BOLD),
+                new Part(plain ? difference.text() : judged.name(), BOLD),
                 Texts.sentence(outcome.text()),
-                own.text(),
+                difference.text(),
                 outcome.failed());
     }
 
@@ -45,7 +46,7 @@ record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
         return new HalfHeading(lead, text, settings, wrong);
     }
 
-    /** Of an author's text, the sentences or clauses that fit into one line are bold. */
+    /** This heading with an author's text. The sentences or clauses that fit into one line are bold, and the rest replaces the outcome. */
     HalfHeading written(String text, double width) {
         int fits = TextWidth.fitting(text, BOLD, width);
         int end = Stream.of(". ", ": ", ", ")
@@ -78,10 +79,10 @@ record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
             for (String line : TextWidth.lines(part.words, part.look, from.width(), 4)) {
                 if (!flows || x + part.look.width(part.words) > from.width()) {
                     x = 0;
-                    y += LINE;
+                    y += LINE_HEIGHT;
                 }
-                Canvas on = part.words.equals(settings) ? canvas : answers;
-                on.text(part.look, Anchor.START, from.x() + x, y - 5, line.replace('\u00a0', ' '));
+                Canvas target = part.words.equals(settings) ? canvas : answers;
+                target.text(part.look, Anchor.START, from.x() + x, y - 5, line.replace('\u00a0', ' '));
                 x += part.look.width(line) + GAP;
             }
         }

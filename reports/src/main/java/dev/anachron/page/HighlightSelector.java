@@ -28,20 +28,21 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the moments and operations that a film of a run should emphasise. */
+/**
+ * Selects what the player emphasises in the film of a run: violations, stale reads and the operations of a proof. It
+ * also chooses the time windows whose events must be recorded for the film and the slides.
+ */
 public final class HighlightSelector {
     private HighlightSelector() {}
 
-    /**
-     * Whether the page will include the events of this moment, given the number of its variants.
-     */
+    /** The time windows whose events the page includes, given the number of its variants. */
     public static RecordingWindows shown(Judged judged, int variants) {
         return FilmRecorder.windows(judged, violations(judged), PageView.eventsOfEach(variants));
     }
 
     /**
-     * The film's windows, and the moments of still pictures and slides. Each moment begins before
-     * its last event, since states are read only at events.
+     * The film's windows, and the moments of still pictures and slides. A moment's window begins before the last
+     * delivery up to that moment, since states are read only at events.
      */
     public static RecordingWindows shown(Judged judged, int variants, List<AimedSlide> slides) {
         RecordingWindows film = shown(judged, variants);
@@ -70,7 +71,7 @@ public final class HighlightSelector {
         return new Window(last - SimTime.SECOND, toNanos, 0, 0);
     }
 
-    /** Selects highlights for a film that is watched before its run is judged: it marks only old values, which the past decides. */
+    /** Selects highlights for a film that is watched before its run is judged: it marks only stale reads, which do not depend on later events. */
     public static Highlights withoutVerdicts(Judged judged, long aroundNanos, long events) {
         SortedMap<Integer, Integer> marks = new TreeMap<>();
         SimilarViolations.of(judged.dossier(), null).forEach(id -> marks.put(id, Highlights.OLD));
@@ -78,7 +79,7 @@ public final class HighlightSelector {
                 "",
                 List.of(),
                 marks,
-                stale(judged),
+                staleReadIds(judged),
                 List.of(new Moment(aroundNanos, Moment.PLAYHEAD, "")),
                 new Again("", "", List.of(), List.of()),
                 events);
@@ -97,7 +98,7 @@ public final class HighlightSelector {
                 scene.anchor(),
                 story,
                 marks(judged, focus),
-                stale(judged),
+                staleReadIds(judged),
                 violations(judged),
                 new Again(
                         scene.scenario(),
@@ -118,7 +119,7 @@ public final class HighlightSelector {
                 .marked()
                 .forEach(id -> marks.put(id, Highlights.OLD));
         Operation wrong = focus == null || focus.isError(judged) ? null : focus.wrong();
-        if (wrong != null && wrong.ok() && !stale(judged).contains(wrong.id())) {
+        if (wrong != null && wrong.ok() && !staleReadIds(judged).contains(wrong.id())) {
             marks.put(wrong.id(), Highlights.PROOF); // an answer that was only slow is not wrong
         }
         Operation missed = focus == null ? null : focus.missed();
@@ -128,7 +129,7 @@ public final class HighlightSelector {
         return marks;
     }
 
-    private static SortedSet<Integer> stale(Judged judged) {
+    private static SortedSet<Integer> staleReadIds(Judged judged) {
         return CloseUp.highlights(judged.dossier(), null).stale();
     }
 

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Fills the page of a run from a recorded history. All that needs a trace or a scenario stays empty. */
+/** Builds the {@link PageView} for a recorded history, which uses the same page as a simulated run. Parts that need a trace or a scenario stay empty. */
 public final class HistoryView {
     private static final String ANCHOR = "variant-1";
     private static final int NODES_AT_MOST = 12;
@@ -84,7 +84,7 @@ public final class HistoryView {
     private VariantView section() {
         return new VariantView(
                 VariantRow.of(judged, ANCHOR, "", answer.mark()),
-                counts(),
+                countSentences(),
                 proof(),
                 List.of(),
                 List.of(),
@@ -116,13 +116,13 @@ public final class HistoryView {
                 : SummaryPicture.NONE;
     }
 
-    private List<String> counts() {
+    private List<String> countSentences() {
         List<Operation> all = judged.operations();
         List<String> sentences = new ArrayList<>();
         sentences.add((report.source().timed()
                         ? "In " + SimTime.length(judged.simulatedNanos()) + ", "
                         : "")
-                + Texts.outcomes(judged.history(), noun()) + ".");
+                + Texts.outcomes(judged.history(), operationNoun()) + ".");
         sentences.add(answer.staleReads());
         SortedMap<NodeId, Long> stale = Findings.number(judged, "stale-reads") > 0
                 ? byNode(SimilarViolations.staleReads(judged.dossier()))
@@ -130,12 +130,12 @@ public final class HistoryView {
         byNode(all.stream().filter(Operation::ok)).entrySet().stream()
                 .limit(NODES_AT_MOST)
                 .forEach(node -> {
-                    long old = stale.getOrDefault(node.getKey(), 0L);
+                    long staleCount = stale.getOrDefault(node.getKey(), 0L);
                     sentences.add("Node " + node.getKey() + " completed "
-                            + Counts.of(node.getValue(), noun())
-                            + (old == 0
+                            + Counts.of(node.getValue(), operationNoun())
+                            + (staleCount == 0
                                     ? "."
-                                    : ", among them " + Counts.of(old, "stale read") + "."));
+                                    : ", among them " + Counts.of(staleCount, "stale read") + "."));
                 });
         sentences.remove("");
         return sentences;
@@ -149,7 +149,7 @@ public final class HistoryView {
         return counts;
     }
 
-    private String noun() {
+    private String operationNoun() {
         return IsolationChecker.judges(judged.history()) ? "transaction" : "operation";
     }
 
@@ -213,6 +213,6 @@ public final class HistoryView {
                 FaultView.until(run, fault, timeline.moment(fault.untilNanos())),
                 Badge.open("not known"),
                 "",
-                Texts.outcomes(new History(meanwhile), noun()));
+                Texts.outcomes(new History(meanwhile), operationNoun()));
     }
 }

@@ -11,14 +11,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The parts that the page includes so that it needs no network, and the policy that permits only
- * these.
+ * The style, script and simulator that a page includes so that it needs no network, and the security policy that
+ * permits only these.
  *
  * @param style the style sheet
  * @param script the script
- * @param engine the simulator for browsers, compressed by LZMA and in base 64 (RFC 4648); empty for
- *     none
- * @param policy the Content-Security-Policy, with the hashes of both
+ * @param engine the simulator for browsers, compressed by LZMA and in base 64 (RFC 4648); empty for none
+ * @param policy the Content-Security-Policy, with the hashes of style and script
  * @param site the path to the folder in which a site has style and script; empty if the page includes them
  */
 public record Inlined(String style, String script, String engine, String policy, String site) {
@@ -30,7 +29,7 @@ public record Inlined(String style, String script, String engine, String policy,
             "document.documentElement.classList.toggle('covered', /^#(predict|embed)/.test(location.hash) || document.documentElement.dataset.lesson === 'true');";
 
     /** The additional permissions that the simulator needs. */
-    private static final String RUNS = " 'wasm-unsafe-eval'; worker-src blob:";
+    private static final String ENGINE_PERMISSIONS = " 'wasm-unsafe-eval'; worker-src blob:";
 
     /** The modules of D3, each after those that it needs. Scales of dates would also need d3-time and d3-time-format. */
     private static final List<String> D3 = List.of(
@@ -56,7 +55,7 @@ public record Inlined(String style, String script, String engine, String policy,
 
     /** For a page of a site, whose pages share style, script and simulator. */
     static Inlined beside(String site) {
-        return new Inlined(Read.STYLE, Read.SCRIPT, "", policy("'self'", "'self'" + RUNS), site);
+        return new Inlined(Read.STYLE, Read.SCRIPT, "", policy("'self'", "'self'" + ENGINE_PERMISSIONS), site);
     }
 
     /** The query keeps a browser from using the file of an older site. */
@@ -71,15 +70,15 @@ public record Inlined(String style, String script, String engine, String policy,
     /** For a page that can run scenarios, if this installation has the simulator. */
     static Inlined running() {
         String engine = EngineFile.WEBASSEMBLY.letters();
-        return of(engine, engine.isEmpty() ? "" : RUNS);
+        return of(engine, engine.isEmpty() ? "" : ENGINE_PERMISSIONS);
     }
 
-    private static Inlined of(String engine, String more) {
+    private static Inlined of(String engine, String permissions) {
         return new Inlined(
                 Read.STYLE,
                 Read.SCRIPT,
                 engine,
-                policy(Read.STYLE_HASH, Read.SCRIPT_HASH + more),
+                policy(Read.STYLE_HASH, Read.SCRIPT_HASH + permissions),
                 "");
     }
 

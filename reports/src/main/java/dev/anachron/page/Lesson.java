@@ -24,8 +24,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions to readers about a variant, in addition to those that the page derives from its film.
- * There is at least one about the decisive moment.
+ * The quiz on a variant: questions at which the player stops and lets the reader predict what happens. They are the
+ * author's, or else one is derived from the run's decisive moment. The page derives further ones from its film.
  */
 public record Lesson(List<Question> questions) {
     /** A recorded history has no questions. */
@@ -34,15 +34,16 @@ public record Lesson(List<Question> questions) {
     private static final String YES = "Yes";
     private static final String NO = "No";
     private static final List<String> CHOICES = List.of(YES, NO);
-    private static final long BEFORE_NANOS = 2 * SimTime.MILLI;
-    private static final long LONGEST_NANOS = SimTime.seconds(1);
+    private static final long LEAD_NANOS = 2 * SimTime.MILLI;
+    private static final long MAX_WAIT_NANOS = SimTime.seconds(1);
 
     public Lesson {
         questions = List.copyOf(questions);
     }
 
     /**
-     * A question with its answer.
+     * A question with its answer. {@code right} is the correct choice, and {@code own} is true if the author wrote the
+     * question.
      *
      * @param stopNanos the time at which the question is asked; later events are still hidden
      * @param atNanos the time at which the answer is visible
@@ -74,24 +75,21 @@ public record Lesson(List<Question> questions) {
         }
     }
 
-    /**
-     * The author's questions, if the variant met its expectations; otherwise one about the decisive
-     * moment.
-     */
+    /** The author's questions, if the variant met its expectations; otherwise one about the decisive moment. */
     static Lesson of(
             Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept, Told told) {
-        boolean written = judged.variant().changes().isEmpty();
-        String name = written ? "" : judged.name();
-        Optional<Question> decisive = decisive(judged, focus, why, kept);
-        List<Question> own = told.questions().stream()
+        boolean isAsWritten = judged.variant().changes().isEmpty();
+        String name = isAsWritten ? "" : judged.name();
+        Optional<Question> decisive = decisiveQuestion(judged, focus, why, kept);
+        List<Question> authorQuestions = told.questions().stream()
                 .filter(question ->
                         question.variant().equals(name) && AuthorTemplates.bearsOut(judged))
                 .map(question -> ofAuthor(question, judged, decisive))
                 .toList();
-        return own.isEmpty()
+        return authorQuestions.isEmpty()
                 ? new Lesson(decisive.stream().toList())
-                : new Lesson(own.stream()
-                        .map(question -> revealedInTime(question, own))
+                : new Lesson(authorQuestions.stream()
+                        .map(question -> revealedInTime(question, authorQuestions))
                         .toList());
     }
 
@@ -125,20 +123,20 @@ public record Lesson(List<Question> questions) {
                         .filter(operation -> operation.invokedNanos() >= stop)
                         .findFirst()
                         .map(operation -> aboutOperation(judged, operation, "")));
-        boolean given = question.decidedNanos() >= 0;
-        long at = given
+        boolean hasAnswerTime = question.decidedNanos() >= 0;
+        long at = hasAnswerTime
                 ? Math.min(question.decidedNanos(), judged.simulatedNanos())
-                : deciding.map(Question::atNanos).orElse(end(judged, stop));
+                : deciding.map(Question::atNanos).orElse(defaultRevealNanos(judged, stop));
         Optional<Operation> ended = judged.operations().stream()
-                .filter(operation -> given
+                .filter(operation -> hasAnswerTime
                         && operation.returnedNanos() > stop
                         && Math.abs(operation.returnedNanos() - at) <= SimTime.MILLI)
                 .min(Comparator.comparingLong(
                         operation -> Math.abs(operation.returnedNanos() - at)));
         return new Question(
-                stop < at ? stop : Math.max(0, at - BEFORE_NANOS),
+                stop < at ? stop : Math.max(0, at - LEAD_NANOS),
                 ended.map(Operation::returnedNanos).orElse(at),
-                (given ? ended.map(Operation::id) : deciding.map(Question::operation)).orElse(-1),
+                (hasAnswerTime ? ended.map(Operation::id) : deciding.map(Question::operation)).orElse(-1),
                 question.ask(),
                 question.choices(),
                 question.right(),
@@ -146,15 +144,15 @@ public record Lesson(List<Question> questions) {
                 true);
     }
 
-    private static long end(Judged judged, long stopNanos) {
+    private static long defaultRevealNanos(Judged judged, long stopNanos) {
         return Math.max(
-                stopNanos + 1, Math.min(judged.simulatedNanos(), stopNanos + LONGEST_NANOS));
+                stopNanos + 1, Math.min(judged.simulatedNanos(), stopNanos + MAX_WAIT_NANOS));
     }
 
-    private static Optional<Question> decisive(
+    private static Optional<Question> decisiveQuestion(
             Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept) {
         if (focus != null) {
-            // A number is no promise, and a slow answer is no wrong one.
+            // If the story is about a measure or a slow answer, avoid asking about a violation.
             Operation wrong = focus.wrong();
             if (focus.isNumber(judged) && wrong == null) {
                 return withoutStory(judged)
@@ -204,12 +202,12 @@ public record Lesson(List<Question> questions) {
 
     /** The end of the story of a broken promise, or this moment if it is later. */
     private static long endOfViolation(Judged judged, Finding finding, long atNanos) {
-        long told = judged.stories().claims(finding).stream()
+        long lastClaimNanos = judged.stories().claims(finding).stream()
                 .filter(claim -> !claim.isBesideStory())
                 .mapToLong(Claim::atNanos)
                 .max()
                 .orElse(0);
-        long last = Math.max(atNanos, Math.max(told, judged.proof(finding).brokenNanos()));
+        long last = Math.max(atNanos, Math.max(lastClaimNanos, judged.proof(finding).brokenNanos()));
         return Math.min(last, Math.max(atNanos, judged.simulatedNanos()));
     }
 
@@ -220,7 +218,7 @@ public record Lesson(List<Question> questions) {
         if (wrong == null) {
             long at = Math.max(focus.atNanos(), 1);
             return Question.derived(
-                    Math.max(0, at - BEFORE_NANOS),
+                    Math.max(0, at - LEAD_NANOS),
                     endOfViolation(judged, finding, at),
                     -1,
                     promise(finding),
@@ -233,21 +231,21 @@ public record Lesson(List<Question> questions) {
             long stop = wrong.returnedNanos();
             return Question.derived(
                     stop,
-                    endOfViolation(judged, finding, end(judged, stop)),
+                    endOfViolation(judged, finding, defaultRevealNanos(judged, stop)),
                     wrong.id(),
                     wrong.client().owner() + " receives the acknowledgement of its "
                             + CommandWords.owned(wrong.command()) + ". Will it last?",
                     NO,
                     last);
         }
-        boolean late = !wrong.isRead() && wrong.ok();
+        boolean ackedWrite = !wrong.isRead() && wrong.ok();
         long at = Math.max(
                 wrong.invokedNanos() + 1, Math.min(wrong.returnedNanos(), judged.simulatedNanos()));
-        String ofWrite = late ? "Does it take effect?" : "Is it acknowledged?";
-        String ask = asks(wrong) + (wrong.isRead() ? "Does it get a right answer?" : ofWrite);
+        String ofWrite = ackedWrite ? "Does it take effect?" : "Is it acknowledged?";
+        String ask = requestSentence(wrong) + (wrong.isRead() ? "Does it get a right answer?" : ofWrite);
         long shownNanos = endOfViolation(judged, finding, at);
         return Question.derived(
-                wrong.invokedNanos(), shownNanos, wrong.id(), ask, late ? YES : NO, reason);
+                wrong.invokedNanos(), shownNanos, wrong.id(), ask, ackedWrite ? YES : NO, reason);
     }
 
     /** A question about a run without an error. */
@@ -256,7 +254,7 @@ public record Lesson(List<Question> questions) {
         if (step.operation() < 0) {
             return Question.derived(
                     step.atNanos(),
-                    end(judged, step.atNanos()),
+                    defaultRevealNanos(judged, step.atNanos()),
                     -1,
                     kept == null ? "" : promise(kept),
                     YES,
@@ -271,17 +269,17 @@ public record Lesson(List<Question> questions) {
     }
 
     private static Question aboutOperation(Judged judged, Operation operation, String reveal) {
-        long at = Math.min(operation.returnedNanos(), end(judged, operation.invokedNanos()));
+        long at = Math.min(operation.returnedNanos(), defaultRevealNanos(judged, operation.invokedNanos()));
         return Question.derived(
                 operation.invokedNanos(),
                 Math.max(at, operation.invokedNanos() + 1),
                 operation.id(),
-                asks(operation) + "Does it get what it asked for?",
+                requestSentence(operation) + "Does it get what it asked for?",
                 Effects.areWhole(operation) ? YES : NO,
                 reveal);
     }
 
-    private static String asks(Operation operation) {
+    private static String requestSentence(Operation operation) {
         return operation.client().owner()
                 + (operation.isRead()
                         ? " reads " + operation.command().key()

@@ -3,7 +3,7 @@ package dev.anachron.page;
 import java.util.List;
 
 /**
- * The page of a lesson with scripted steps.
+ * The data for the page of a lesson with scripted steps, which its template renders.
  *
  * @param steps as JSON
  * @param films one for each variant, packed

@@ -13,9 +13,9 @@ import dev.anachron.spi.Response;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The arrows of a slide as a sequence diagram of Mermaid, for editing. */
+/** Writes the arrows of a slide as a Mermaid sequence diagram, which users can edit. */
 final class MermaidText {
-    private static final String PLAIN = " .,=()[]'\"/+-_?!@";
+    private static final String SAFE_CHARACTERS = " .,=()[]'\"/+-_?!@";
 
     private MermaidText() {}
 
@@ -32,13 +32,13 @@ final class MermaidText {
             text.append("    participant p" + parties.indexOf(party) + " as "
                     + escaped(party.name()) + "\n");
         }
-        String across = "    Note over p0,p" + (parties.size() - 1) + ": ";
+        String noteAcrossAll = "    Note over p0,p" + (parties.size() - 1) + ": ";
         for (int i = 0; i < diagrams.size(); i++) {
             if (diagrams.size() > 1) {
                 Judged variant = slide.variants().get(i);
                 String difference =
                         AimedSlides.difference(variant, slide.variants().get(1 - i));
-                text.append(across
+                text.append(noteAcrossAll
                         + escaped(difference.isEmpty() ? "‘" + variant.name() + "’" : difference)
                         + "\n");
             }
@@ -52,12 +52,12 @@ final class MermaidText {
                 }
                 String label = arrow.message() instanceof Response.Done ? "answer" : arrow.label();
                 text.append("    p" + parties.indexOf(arrow.from()) + head(arrow) + "p"
-                        + parties.indexOf(arrow.to()) + ": " + escaped(label + late(arrow, arrows))
+                        + parties.indexOf(arrow.to()) + ": " + escaped(label + lateSuffix(arrow, arrows))
                         + "\n");
             }
             waiting.forEach(request -> text.append(note(request, words, parties)));
             String leftOut = diagrams.get(i).leftOut().text();
-            text.append(leftOut.isEmpty() ? "" : across + escaped("Left out: " + leftOut) + "\n");
+            text.append(leftOut.isEmpty() ? "" : noteAcrossAll + escaped("Left out: " + leftOut) + "\n");
         }
         return text.toString();
     }
@@ -68,7 +68,7 @@ final class MermaidText {
     }
 
     /** Mermaid's arrows cannot cross, so an arrow that is overtaken says when it was received. */
-    private static String late(Arrow arrow, List<Arrow> all) {
+    private static String lateSuffix(Arrow arrow, List<Arrow> all) {
         boolean overtaken = all.stream()
                 .anyMatch(other -> other.id() > arrow.id()
                         && ((other.from().equals(arrow.to())
@@ -89,13 +89,13 @@ final class MermaidText {
         };
     }
 
-    /** Mermaid reads markup, comments and {@code wrap:} in a text, but not in its codes for characters. */
+    /** Replaces characters by Mermaid's numeric codes, so that it finds no markup, comment or {@code wrap:} in the text. */
     private static String escaped(String text) {
         StringBuilder safe = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             boolean colon = text.startsWith(": ", i) && !text.startsWith("wrap", i - 4);
-            boolean plain = Character.isLetterOrDigit(c) || PLAIN.indexOf(c) >= 0 || c > '\u00a0';
+            boolean plain = Character.isLetterOrDigit(c) || SAFE_CHARACTERS.indexOf(c) >= 0 || c > '\u00a0';
             safe.append(plain || colon ? String.valueOf(c) : "#" + (int) c + ";");
         }
         return text.isBlank() ? "#32;" : safe.toString();

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The results of two long tasks, which two processors can compute. */
+/** Runs two long tasks in parallel when it is constructed, and holds their results. */
 final class ParallelResults<A, B> {
     private @Nullable A first;
     private @Nullable B second;

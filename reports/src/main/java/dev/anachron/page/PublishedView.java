@@ -13,10 +13,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Measured numbers beside published ones, as texts.
+ * The page's table that compares each variant's measured numbers with those that a paper published, as texts.
  *
- * @param family the common beginning of all measures' names, up to the last dot; empty if they
- *     differ
+ * @param family the common beginning of all measures' names, up to the last dot; empty if they differ
  * @param measures the columns, by the rest of their names
  * @param rows one row per variant
  */
@@ -55,10 +54,7 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
                                 .toList());
     }
 
-    /**
-     * The measures with published numbers, and other measures of the same family that have
-     * expectations.
-     */
+    /** The measures with published numbers, and other measures of the same family that have expectations. */
     private static List<String> measures(Report report) {
         List<String> measures = report.variants().stream()
                 .flatMap(judged -> judged.variant().published().stream())

@@ -21,13 +21,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The words for real runs beside simulated ones, on the page and in the terminal. */
+/** Words the comparison of runs on real servers with simulated ones, for the page and the terminal: the answer, the table's rows and the expectations. */
 public final class RealView {
     public static final String UNREPEATABLE =
             "Real runs do not repeat: the same command gives other numbers, and may give other verdicts.";
 
-    private static final int NAMED = 3;
-    private static final long BUSY_NANOS = SimTime.millis(200);
+    private static final int NAMES_AT_MOST = 3;
+    private static final long NOTABLE_DELAY_NANOS = SimTime.millis(200);
 
     /** A line of the comparison. */
     public record Row(
@@ -41,18 +41,18 @@ public final class RealView {
     }
 
     public static String answer(RealComparison comparison) {
-        List<String> unserved = names(comparison, variant -> !variant.wasServed());
-        List<String> missed = names(
+        List<String> withoutSuccess = names(comparison, variant -> !variant.wasServed());
+        List<String> withMissedFault = names(
                 comparison,
                 variant -> Stream.concat(variant.real().stream(), variant.simulated().stream())
                         .anyMatch(RunSample::faultMissed));
-        String text = unserved.size() == comparison.variants().size() ? "" : agreement(comparison);
-        if (!unserved.isEmpty()) {
-            text += " No real operation succeeded in " + Texts.names(unserved)
+        String text = withoutSuccess.size() == comparison.variants().size() ? "" : agreement(comparison);
+        if (!withoutSuccess.isEmpty()) {
+            text += " No real operation succeeded in " + Texts.names(withoutSuccess)
                     + ", so no verdict can be compared.";
         }
-        if (!missed.isEmpty()) {
-            text += " In " + Texts.names(missed)
+        if (!withMissedFault.isEmpty()) {
+            text += " In " + Texts.names(withMissedFault)
                     + " a fault found no target or event in some runs; only simulated nodes need time"
                     + " to elect their first leader.";
         }
@@ -64,7 +64,7 @@ public final class RealView {
     }
 
     private static String agreement(RealComparison comparison) {
-        List<String> where = comparison.variants().stream()
+        List<String> disagreements = comparison.variants().stream()
                 .filter(variant -> !variant.disagreements().isEmpty())
                 .map(variant -> firstNames(variant.disagreements()) + " in "
                         + Texts.names(List.of(variant.name())))
@@ -73,9 +73,9 @@ public final class RealView {
                 .flatMap(variant -> variant.measurements().stream())
                 .anyMatch(measurement ->
                         measurement.disagrees() && measurement.quantity().dependsOnMachine());
-        return "The simulation " + (where.isEmpty() ? "agrees" : "disagrees") + " with "
+        return "The simulation " + (disagreements.isEmpty() ? "agrees" : "disagrees") + " with "
                 + servers(comparison)
-                + (where.isEmpty() ? "." : " on " + String.join("; on ", where) + ".")
+                + (disagreements.isEmpty() ? "." : " on " + String.join("; on ", disagreements) + ".")
                 + (latencies ? " Latencies differ; the real ones depend on this machine." : "")
                 + busyNotice(comparison);
     }
@@ -86,16 +86,16 @@ public final class RealView {
                 .mapToLong(RealComparison.RealRun::lateNanos)
                 .max()
                 .orElse(0);
-        return lateNanos < BUSY_NANOS
+        return lateNanos < NOTABLE_DELAY_NANOS
                 ? ""
                 : " The machine was busy: it delayed events by up to " + SimTime.length(lateNanos)
                         + ".";
     }
 
     private static String firstNames(List<String> names) {
-        return names.size() <= NAMED + 1
+        return names.size() <= NAMES_AT_MOST + 1
                 ? Enumerations.all(names)
-                : Enumerations.first(NAMED, names);
+                : Enumerations.first(NAMES_AT_MOST, names);
     }
 
     public static String realHeading(Variant variant) {
@@ -116,8 +116,8 @@ public final class RealView {
                                 .map(transaction -> new Row(
                                         transaction.name(),
                                         "",
-                                        ways(transaction.real()),
-                                        ways(transaction.simulated()),
+                                        outcomesText(transaction.real()),
+                                        outcomesText(transaction.simulated()),
                                         badge(transaction.disagrees()))),
                         variant.measurements().stream().map(RealView::row))
                 .flatMap(rows -> rows)
@@ -155,8 +155,8 @@ public final class RealView {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String ways(List<RunSample.Scripted> ways) {
-        return ways.stream().map(RunSample.Scripted::text).collect(Collectors.joining("; or "));
+    private static String outcomesText(List<RunSample.Scripted> outcomes) {
+        return outcomes.stream().map(RunSample.Scripted::text).collect(Collectors.joining("; or "));
     }
 
     private static Row row(RealComparison.Measurement measurement) {

@@ -19,10 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * The HTML report: one file without any other ones. The templates are compiled to the classes that
- * it calls.
- */
+/** Renders every kind of HTML page (report, sweep, lesson, site) by calling the compiled templates, and supplies the scripts that a site's pages share. */
 public final class ReportPage {
     public static final String BEGINNING = "<!doctype html>";
 
@@ -77,7 +74,7 @@ public final class ReportPage {
                 inlined,
                 body(page, place.index()),
                 Boolean.toString(lesson),
-                harmless(request),
+                scriptSafe(request),
                 shared ? ENGINE : "",
                 place.site(),
                 place.file(),
@@ -89,9 +86,7 @@ public final class ReportPage {
         return EngineFile.WEBASSEMBLY.isThere();
     }
 
-    /**
-     * The files beside the pages of a site, by name: style, script, and the simulator in two forms.
-     */
+    /** The files beside the pages of a site, by name: style, script, and the simulator in two forms. */
     public static Map<String, String> engineScripts() {
         Map<String, String> scripts = new LinkedHashMap<>();
         scripts.put(Inlined.STYLE_FILE, Inlined.load().style());
@@ -99,15 +94,15 @@ public final class ReportPage {
         if (runs()) {
             boolean both = EngineFile.JAVASCRIPT.isThere();
             String instead = "  holder.dataset.instead = '" + ENGINE_IN_JAVASCRIPT + "';\n";
-            scripts.put(ENGINE, holder(EngineFile.WEBASSEMBLY, "wasm", both ? instead : ""));
+            scripts.put(ENGINE, engineLoaderScript(EngineFile.WEBASSEMBLY, "wasm", both ? instead : ""));
             if (both) {
-                scripts.put(ENGINE_IN_JAVASCRIPT, holder(EngineFile.JAVASCRIPT, "javascript", ""));
+                scripts.put(ENGINE_IN_JAVASCRIPT, engineLoaderScript(EngineFile.JAVASCRIPT, "javascript", ""));
             }
         }
         return scripts;
     }
 
-    private static String holder(EngineFile engine, String kind, String more) {
+    private static String engineLoaderScript(EngineFile engine, String kind, String more) {
         return "(function () {\n"
                 + "  var holder = document.createElement('script');\n"
                 + "  holder.type = 'text/plain';\n"
@@ -119,14 +114,11 @@ public final class ReportPage {
     }
 
     /** The JSON without character sequences that could end its element. */
-    private static String harmless(String json) {
+    private static String scriptSafe(String json) {
         return json.replace("<", "\\u003c");
     }
 
-    /**
-     * The content of the page without head, films and scripts. A page that runs a scenario replaces
-     * its own content by it.
-     */
+    /** The content of the page without head, films and scripts. A page that runs a scenario replaces its own content by it. */
     public static String body(PageView page) {
         return body(page, "");
     }
@@ -162,10 +154,10 @@ public final class ReportPage {
 
     public static String html(LessonView page) {
         return rendered(out -> JtelessonGenerated.render(
-                out, null, page, harmless(page.steps()), Inlined.beside("./")));
+                out, null, page, scriptSafe(page.steps()), Inlined.beside("./")));
     }
 
-    /** What an old link opens if its page has left the course. */
+    /** The page that an old link opens if its target has left the course. */
     public static String retired(String instead) {
         return rendered(out -> JteretiredGenerated.render(out, null, instead));
     }

@@ -18,16 +18,16 @@ final class ScriptLinker {
             Pattern.compile("import (?:\\{ \\w+(?:, \\w+)* } from )?'\\./([\\w-]+\\.js)';");
     private static final Pattern EXPORT = Pattern.compile("export (?:function|class|const) (\\w+)");
 
-    /** A line without texts or patterns, in which spaces beside punctuation only make pages larger. */
-    private static final Pattern PLAIN = Pattern.compile("[^'\"`/]*[;{]");
+    /** A line without strings or regular expressions, from which spaces beside punctuation can safely be removed. */
+    private static final Pattern SQUEEZABLE_LINE = Pattern.compile("[^'\"`/]*[;{]");
 
-    private static final Pattern SPACED =
+    private static final Pattern NEEDLESS_SPACE =
             Pattern.compile(" (?:(?<=[=,{)&|:>] )|(?=[{}(&|]|==|=>))");
 
     private final UnaryOperator<String> sources;
-    private final Set<String> modules = new HashSet<>();
-    private final List<String> importing = new ArrayList<>();
-    private final Set<String> names = new LinkedHashSet<>();
+    private final Set<String> linkedModules = new HashSet<>();
+    private final List<String> importChain = new ArrayList<>();
+    private final Set<String> exportedNames = new LinkedHashSet<>();
     private final StringBuilder script = new StringBuilder();
 
     private ScriptLinker(UnaryOperator<String> sources) {
@@ -43,37 +43,37 @@ final class ScriptLinker {
         ScriptLinker linker = new ScriptLinker(sources);
         linker.add(entry);
         return "(() => {\n'use strict';\n"
-                + (linker.names.isEmpty() ? "" : "let " + String.join(",", linker.names) + ";\n")
+                + (linker.exportedNames.isEmpty() ? "" : "let " + String.join(",", linker.exportedNames) + ";\n")
                 + linker.script + "})();\n";
     }
 
     /** A module runs after the modules that it imports, so imports may form no circle. */
     private void add(String module) {
-        if (importing.contains(module)) {
+        if (importChain.contains(module)) {
             throw new IllegalStateException(String.join(
-                            " → ", importing.subList(importing.indexOf(module), importing.size()))
+                            " → ", importChain.subList(importChain.indexOf(module), importChain.size()))
                     + " → " + module + " is a circle of imports");
         }
-        if (!modules.add(module)) {
+        if (!linkedModules.add(module)) {
             return;
         }
-        importing.add(module);
+        importChain.add(module);
         List<String> exported = new ArrayList<>();
         StringBuilder body = new StringBuilder();
         for (String line : code(sources.apply(module))) {
             if (line.startsWith("import ")) {
-                add(named(IMPORT, line, module));
+                add(captureName(IMPORT, line, module));
             } else if (line.startsWith("export ")) {
-                exported.add(named(EXPORT, line, module));
+                exported.add(captureName(EXPORT, line, module));
                 body.append(line.substring("export ".length())).append('\n');
             } else {
-                boolean plain = PLAIN.matcher(line).matches();
-                body.append(plain ? SPACED.matcher(line).replaceAll("") : line).append('\n');
+                boolean plain = SQUEEZABLE_LINE.matcher(line).matches();
+                body.append(plain ? NEEDLESS_SPACE.matcher(line).replaceAll("") : line).append('\n');
             }
         }
-        importing.remove(module);
+        importChain.remove(module);
         for (String name : exported) {
-            if (!names.add(name)) {
+            if (!exportedNames.add(name)) {
                 throw new IllegalStateException(
                         module + " exports " + name + ", as another module does");
             }
@@ -87,7 +87,7 @@ final class ScriptLinker {
                 .append("})();\n");
     }
 
-    private static String named(Pattern form, String line, String module) {
+    private static String captureName(Pattern form, String line, String module) {
         Matcher found = form.matcher(line);
         if (!found.lookingAt()) {
             throw new IllegalStateException(module + " cannot be linked: " + line);

@@ -18,14 +18,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The index of a site, which has the course, or its catalogue, which has every scenario with its
- * question, its answer and its verdicts. One page may be both.
+ * The data of a site's front pages: the index, which lists the course's lessons, and the catalogue, which lists every
+ * scenario with its question, answer and verdicts. One page may be both.
  *
  * @param file the file of this page
  * @param catalogue the file of the catalogue
  * @param course the name of the course
  * @param chapters the lessons of the course
- * @param advice which data needs which level
+ * @param advice which kind of data needs which consistency level
  * @param sayings sentences of course texts, and the scenarios that put them to the test
  * @param families all scenarios
  * @param topics by scenario, the words with which the course teaches it
@@ -48,13 +48,13 @@ public record SiteView(
     public static final String INDEX = "index.html";
 
     /** This placeholder is replaced by a count such as "12 lessons" in the name of a course, since a site may have only some of them. */
-    private static final String LESSONS = "{lessons}";
+    private static final String LESSON_COUNT_PLACEHOLDER = "{lessons}";
 
-    /** How much scenarios ask of their readers, the least first. */
+    /** The levels of difficulty of scenarios, the easiest first. */
     private static final List<String> LEVELS = List.of("first", "second", "advanced");
 
     public SiteView {
-        course = course.replace(LESSONS, Counts.of(lessons(chapters), "lesson"));
+        course = course.replace(LESSON_COUNT_PLACEHOLDER, Counts.of(lessons(chapters), "lesson"));
         chapters = List.copyOf(chapters);
         advice = List.copyOf(advice);
         sayings = List.copyOf(sayings);
@@ -131,7 +131,7 @@ public record SiteView(
      *
      * @param file the scenario's page
      * @param family the family that it belongs to
-     * @param level how much the scenario asks of its readers, in a word
+     * @param level its difficulty, in a word
      * @param story the stories of the scenario and of its variants
      */
     public record Entry(
@@ -163,9 +163,7 @@ public record SiteView(
                     .collect(Collectors.joining(" "));
         }
 
-        /**
-         * The verdicts for which a card has space. The card also shows the number of the others.
-         */
+        /** The verdicts for which a card has space. The card also shows the number of the others. */
         public List<VariantRow> shown() {
             boolean all = verdicts.size() <= VERDICTS_AT_MOST;
             return all ? verdicts : verdicts.subList(0, VERDICTS_AT_MOST - 1);
@@ -216,7 +214,7 @@ public record SiteView(
         private static final String XMLNS = " xmlns=\"http://www.w3.org/2000/svg\"";
 
         /** The most informative charts, the best first. */
-        private static final List<String> TELLING = List.of(
+        private static final List<String> PREFERRED_CHARTS = List.of(
                 "staleness-distribution", "clock-error", "leaders", "elections", "operations");
 
         static Thumbnail of(PageView page) {
@@ -233,7 +231,7 @@ public record SiteView(
                     .toList();
             return page.shownPictures().stream()
                     .findFirst()
-                    .or(() -> TELLING.stream().flatMap(name -> named(all, name)).findFirst())
+                    .or(() -> PREFERRED_CHARTS.stream().flatMap(name -> named(all, name)).findFirst())
                     .filter(picture -> Pictures.canPaint())
                     .map(picture -> of(picture.figure()))
                     .orElse(new Thumbnail("", "", ""));

@@ -26,13 +26,13 @@ public record Slides(List<Named> all) {
         }
     }
 
-    /** Whether a slide shows what its author aimed it at. */
+    /** Whether this run still shows what the author wrote the slide for. */
     public enum Aim {
         HOLDS,
         OUTDATED
     }
 
-    /** The whole slides. An aimed pair that is also the side-by-side picture comes once. */
+    /** The slides for the page, without the steps of reveals. A slide that is also the side-by-side picture appears only once. */
     public List<Named> onPage() {
         List<Named> aimed = aimed();
         Stream<Named> pair = of("").stream()

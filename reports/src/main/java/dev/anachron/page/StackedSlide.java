@@ -31,14 +31,14 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
     private static final double LOWEST_ROW = 19;
     private static final double HIGHEST_ROW = 40;
 
-    static Optional<Slide> of(Report report, Rivals two) {
-        return StoryPair.of(two, report.summary()).map(pair -> {
-            List<Judged> both = List.of(two.failure(), two.cure());
+    static Optional<Slide> of(Report report, Rivals rivals) {
+        return StoryPair.of(rivals, report.summary()).map(pair -> {
+            List<Judged> both = List.of(rivals.failure(), rivals.cure());
             SetUpLine setUp = MessageSlides.setUp(report, both);
             String source = MessageSlides.source(report, both);
             List<HalfHeading> headings = List.of(
-                    heading(report, two.failure(), two.cure(), two.subject()),
-                    heading(report, two.cure(), two.failure(), two.subject()));
+                    heading(report, rivals.failure(), rivals.cure(), rivals.subject()),
+                    heading(report, rivals.cure(), rivals.failure(), rivals.subject()));
             Slide frame = new Slide(report.title(), setUp, "", Drawing.NONE, source);
             Drawing drawing = new StackedSlide(pair, headings).fitting(frame);
             return new Slide(report.title(), setUp, "", drawing, source);
@@ -56,25 +56,25 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
                         + ".");
     }
 
-    /** The narrowest sheet has the largest letters. The rows then take the room that is left. */
+    /** The drawing on the narrowest sheet that fits the frame, which gives the largest letters, with rows as high as the room allows. */
     private Drawing fitting(Slide frame) {
         double width = StoryDiagram.SLIDE;
         while (width < WIDEST && draw(width, LOWEST_ROW).height() > frame.room(width)) {
             width += 50;
         }
-        for (double row = HIGHEST_ROW; ; row -= 3) {
-            Drawing drawing = draw(width, row);
-            if (row <= LOWEST_ROW || drawing.height() <= frame.room(width)) {
+        for (double rowHeight = HIGHEST_ROW; ; rowHeight -= 3) {
+            Drawing drawing = draw(width, rowHeight);
+            if (rowHeight <= LOWEST_ROW || drawing.height() <= frame.room(width)) {
                 return drawing;
             }
         }
     }
 
-    private Drawing draw(double width, double row) {
+    private Drawing draw(double width, double rowHeight) {
         Canvas canvas = new Canvas();
         Drawing body = Drawing.NONE;
         List<String> description = new ArrayList<>();
-        List<Drawing> halves = pair.draw(width, row);
+        List<Drawing> halves = pair.draw(width, rowHeight);
         double bottom = -GAP;
         for (int i = 0; i < halves.size(); i++) {
             if (i > 0) {

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The page of a sweep: its answer, its comparison, the frequency of violations, the expectations, and the differences seed by seed. */
+/** The data of a sweep's page: the answer, tables and charts, how often each promise broke, the expectations, and the differences seed by seed. */
 public record SweepView(
         Summary summary,
         List<Promise> promises,
@@ -39,18 +39,19 @@ public record SweepView(
 
         List<Beside> beside,
         List<Failure> failures) {
-    private static final double WIDTH = 300;
+    private static final double BAR_WIDTH = 300;
 
     private static final int ROWS_AT_MOST = 500;
 
     /** Further differences are only in the summary. */
     private static final int PAIRS_AT_MOST = 200;
 
-    /** A promise with the frequency of its violations in each cell. */
+    /** A promise with the frequency of its violations in each cell, that is, in each setting of the sweep. */
     public record Promise(String name, List<Row> rows) {}
 
     /**
-     * A frequency.
+     * How often one setting violated a promise. {@code low} and {@code width} place the confidence interval in the same
+     * drawing.
      *
      * @param said the number, the share and its interval, in words
      * @param at the position of the share in a drawing of width 300
@@ -73,7 +74,7 @@ public record SweepView(
     public record Expectation(
             String cell, String text, String sense, Badge met, String said, Runs unmet) {}
 
-    /** A cell compared with the first one of the same grid choice. */
+    /** The differences between two settings, compared seed by seed. */
     public record Beside(String title, List<String> promises, List<Differs> rows) {}
 
     /** The difference of a number, seed by seed. */
@@ -188,9 +189,9 @@ public record SweepView(
         return new Row(
                 tally.cell().title(),
                 frequency(tally, promise),
-                place(share.value()),
-                place(share.low()),
-                place(share.high() - share.low()),
+                barPosition(share.value()),
+                barPosition(share.low()),
+                barPosition(share.high() - share.low()),
                 Runs.of(tally.violated().get(promise)));
     }
 
@@ -211,8 +212,8 @@ public record SweepView(
         return Digits.percent(share * 100, 1) + " %";
     }
 
-    private static String place(double share) {
-        return Digits.plain(Double.isNaN(share) ? 0 : share * WIDTH, 1);
+    private static String barPosition(double share) {
+        return Digits.plain(Double.isNaN(share) ? 0 : share * BAR_WIDTH, 1);
     }
 
     private static Stream<Expectation> expectations(Tally tally) {

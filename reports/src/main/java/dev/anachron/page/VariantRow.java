@@ -10,7 +10,7 @@ import dev.anachron.scenario.Expectation.Written;
 
 import java.util.List;
 
-/** The card of a variant, as texts. */
+/** The texts on a variant's card in the page: its name, story, changes, expectations and headline ({@code mark}). */
 public record VariantRow(
         String anchor,
         String name,

@@ -44,7 +44,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The section of the page about a variant, as texts and drawings. */
+/** The section of the page about one variant, as texts and drawings. {@link #of} collects its story, film, timelines, charts and verdicts from a run. */
 public record VariantView(
         VariantRow row,
         List<String> story,
@@ -278,7 +278,7 @@ public record VariantView(
             ValueColours colours) {
         RunSummary summary = report.summary();
 
-        TimeSpan reference = summary.focus(report.main())
+        TimeSpan mainSpan = summary.focus(report.main())
                 .map(main -> CloseUp.span(main, report.main().simulatedNanos()))
                 .orElse(null);
 
@@ -295,7 +295,7 @@ public record VariantView(
                         Charts.of(judged), judged, report.variants(), scene.saved()));
         Recording recording = recordingAndCharts.first();
         ParallelResults<String, Timeline> filmAndTimeline = new ParallelResults<>(
-                () -> films.apply(recording.film()), () -> timeline(judged, focus, reference));
+                () -> films.apply(recording.film()), () -> timeline(judged, focus, mainSpan));
 
         SummaryPicture steps = FirstPicture.ofSteps(judged, recording, summary, colours);
         return new VariantView(
@@ -384,20 +384,18 @@ public record VariantView(
         return judged.blame() == null ? List.of() : BlameText.pieces(judged.blame());
     }
 
-    /**
-     * A step for a change of the violation's probability, at its event or at the last examined moment before it.
-     */
+    /** A step for a change of the violation's probability, at its event or at the last examined moment before it. */
     private static Step turn(Turn turn) {
         return Step.of(turn.before().atNanos(), -1, turn.text(), List.of());
     }
 
     private static Timeline timeline(
-            Judged judged, @Nullable Focus focus, @Nullable TimeSpan reference) {
+            Judged judged, @Nullable Focus focus, @Nullable TimeSpan mainSpan) {
         Run run = judged.run();
         Highlights highlights = CloseUp.highlights(judged.dossier(), focus);
         TimeSpan span = focus != null
                 ? CloseUp.span(focus, run.simulatedNanos())
-                : reference == null ? null : reference.widened(0, run.simulatedNanos());
+                : mainSpan == null ? null : mainSpan.widened(0, run.simulatedNanos());
         if (span == null || span.lengthNanos() == 0) {
             return Timeline.of(judged, highlights, span, "");
         }
