@@ -4,9 +4,9 @@ import dev.anachron.base.Digits;
 
 import java.util.List;
 
-/** One side of a picture. */
+/** An axis of a chart, with numbers or with named lanes. It maps a value to its position between the two ends. */
 public sealed interface Axis {
-    /** This axis without a choice of ticks. */
+    /** This axis without its fixed ticks, if it has any. */
     default Axis withUsualTicks() {
         return this instanceof Ticked ticked ? ticked.numbers() : this;
     }

@@ -17,13 +17,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The labels of bands and guides above the plot, in as many rows as they need without overlaps.
- * Each label is to the right of a thin line that rises from the start of its band. Rows are filled
- * from the right, the lowest first, so no such line crosses a label.
+ * Places and draws the labels of bands and guides above the plot, in as many rows as they need without overlaps. Each
+ * label is to the right of a thin line that rises from the start of its band. Rows are filled from the right, the
+ * lowest first, so no such line crosses a label.
  */
 final class BandLabels {
     private static final TextStyle LOOK = TextStyle.plain(13, false);
-    private static final double ROW = 19;
+    private static final double ROW_HEIGHT = 19;
     private static final double GAP = 6;
     private static final int MOST_ROWS = 4;
 
@@ -31,10 +31,10 @@ final class BandLabels {
     private record Label(String words, double lineX, double x, int row) {}
 
     private final List<Label> labels = new ArrayList<>();
-    private final List<Double> ends = new ArrayList<>();
+    private final List<Double> bandEndXs = new ArrayList<>();
     private final LabelRows rows = new LabelRows(MOST_ROWS);
     private final FaultLanes lanes;
-    private int hidden;
+    private int unlabelledCount;
 
     private BandLabels(FaultLanes lanes) {
         this.lanes = lanes;
@@ -57,7 +57,7 @@ final class BandLabels {
         List<Wanted> wanted = new ArrayList<>();
         for (Figure.Band band : figure.bands()) {
             wanted.add(new Wanted(left + figure.x().fraction(band.from()) * width, band.label()));
-            labels.ends.add(left + figure.x().fraction(band.to()) * width);
+            labels.bandEndXs.add(left + figure.x().fraction(band.to()) * width);
         }
         for (Figure.Guide guide : figure.guides()) {
             wanted.add(new Wanted(left + figure.x().fraction(guide.at()) * width, guide.label()));
@@ -73,7 +73,7 @@ final class BandLabels {
         double width = LOOK.width(words);
         double x = Math.min(lineX + 5, right - width);
         int row = words.isEmpty() ? 0 : rows.take(x, x + width + GAP);
-        hidden += row < 0 ? 1 : 0;
+        unlabelledCount += row < 0 ? 1 : 0;
         labels.add(new Label(row < 0 ? "" : words, lineX, x, Math.max(0, row)));
     }
 
@@ -82,8 +82,8 @@ final class BandLabels {
         if (labels.isEmpty()) {
             return 4 + lanes.height();
         }
-        int used = 1 + labels.stream().mapToInt(Label::row).max().orElse(0);
-        return used * ROW + (hidden == 0 ? 0 : ROW) + 4;
+        int usedRows = 1 + labels.stream().mapToInt(Label::row).max().orElse(0);
+        return usedRows * ROW_HEIGHT + (unlabelledCount == 0 ? 0 : ROW_HEIGHT) + 4;
     }
 
     /** Adds the words above the plot, and the lines at both ends of bands and at guides. */
@@ -92,19 +92,19 @@ final class BandLabels {
             lanes.draw(plot, canvas);
             return;
         }
-        List<Segment> rules = new ArrayList<>();
+        List<Segment> markerLines = new ArrayList<>();
         for (Label label : labels) {
-            canvas.text(LOOK, label.x, plot.y() - 7 - label.row * ROW, label.words);
+            canvas.text(LOOK, label.x, plot.y() - 7 - label.row * ROW_HEIGHT, label.words);
             // A label at the right edge begins before its line, which must not cross it.
             int above = label.x < label.lineX ? label.row : label.row + 1;
-            double rise = label.words.isEmpty() ? 0 : Math.max(0, above * ROW - 2);
-            rules.add(new Segment(label.lineX, plot.y() - rise, label.lineX, plot.bottom()));
+            double rise = label.words.isEmpty() ? 0 : Math.max(0, above * ROW_HEIGHT - 2);
+            markerLines.add(new Segment(label.lineX, plot.y() - rise, label.lineX, plot.bottom()));
         }
-        ends.forEach(end -> rules.add(new Segment(end, plot.y(), end, plot.bottom())));
-        canvas.add(new Mark.Lines(new Style.Paint(Role.FAINT, Pen.DOTTED), rules));
-        if (hidden > 0) {
-            String more = "and " + hidden + " more without a label";
-            canvas.text(LOOK, Anchor.END, right, plot.y() - 7 - MOST_ROWS * ROW, more);
+        bandEndXs.forEach(end -> markerLines.add(new Segment(end, plot.y(), end, plot.bottom())));
+        canvas.add(new Mark.Lines(new Style.Paint(Role.FAINT, Pen.DOTTED), markerLines));
+        if (unlabelledCount > 0) {
+            String more = "and " + unlabelledCount + " more without a label";
+            canvas.text(LOOK, Anchor.END, right, plot.y() - 7 - MOST_ROWS * ROW_HEIGHT, more);
         }
     }
 }

@@ -12,30 +12,30 @@ import dev.anachron.picture.model.TextStyle;
 
 import java.util.List;
 
-/** A thin lane above the plot for each label of a figure's bands, with a bar for each of them. */
+/** Draws a figure's faults as thin lanes above the plot: a lane for each label, with a bar for each band that has this label. */
 record FaultLanes(Figure figure, double width) {
     private static final TextStyle LOOK = TextStyle.plain(12, false);
-    private static final double LINE = 13;
-    private static final double BAR = 4;
+    private static final double LINE_HEIGHT = 13;
+    private static final double BAR_HEIGHT = 4;
     private static final double GAP = 4;
 
     /** More bands would shade the whole plot, and their labels would cross. */
-    private static final int FEW = 3;
+    private static final int MAX_SHADED = 3;
 
     /** Whether bands are too many or too short for labels of their own. */
     boolean areNeeded() {
-        return figure.bands().size() > FEW
+        return figure.bands().size() > MAX_SHADED
                 || labels().size() < figure.bands().size()
                 || figure.bands().stream()
                         .anyMatch(band -> band.to() > band.from()
                                 && width
                                                 * (figure.x().fraction(band.to())
                                                         - figure.x().fraction(band.from()))
-                                        < 2 * BAR);
+                                        < 2 * BAR_HEIGHT);
     }
 
     List<Figure.Band> shaded() {
-        return figure.bands().size() > FEW && labels().size() > 1 ? List.of() : figure.bands();
+        return figure.bands().size() > MAX_SHADED && labels().size() > 1 ? List.of() : figure.bands();
     }
 
     private List<String> labels() {
@@ -48,32 +48,32 @@ record FaultLanes(Figure figure, double width) {
 
     double height() {
         return labels().stream()
-                .mapToDouble(label -> lines(label).size() * LINE + BAR + GAP)
+                .mapToDouble(label -> lines(label).size() * LINE_HEIGHT + BAR_HEIGHT + GAP)
                 .sum();
     }
 
     void draw(Box plot, Canvas canvas) {
-        PlotScale place = new PlotScale(figure, plot);
+        PlotScale scale = new PlotScale(figure, plot);
         double y = plot.y() - height();
         for (String label : labels()) {
             List<Box> bands = figure.bands().stream()
                     .filter(band -> band.label().equals(label))
-                    .map(band -> place.band(band.from(), band.to()))
+                    .map(band -> scale.band(band.from(), band.to()))
                     .toList();
             double widest = LOOK.widest(lines(label).stream());
             double x = Math.min(bands.getFirst().x(), plot.right() - widest);
             for (String line : lines(label)) {
-                y += LINE;
+                y += LINE_HEIGHT;
                 canvas.text(LOOK, x, y - 3, line);
             }
             double top = y;
-            canvas.line(Role.GRID, Pen.THIN, Segment.level(plot.x(), plot.right(), top + BAR / 2));
+            canvas.line(Role.GRID, Pen.THIN, Segment.level(plot.x(), plot.right(), top + BAR_HEIGHT / 2));
             canvas.add(new Mark.Boxes(
                     new Style.Paint(Role.PLAIN, Pen.FULL),
                     bands.stream()
-                            .map(band -> new Box(band.x(), top, Math.max(1.5, band.width()), BAR))
+                            .map(band -> new Box(band.x(), top, Math.max(1.5, band.width()), BAR_HEIGHT))
                             .toList()));
-            y += BAR + GAP;
+            y += BAR_HEIGHT + GAP;
         }
     }
 }

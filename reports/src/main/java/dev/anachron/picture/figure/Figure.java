@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A picture as data, without its size and colours. Figures with equal content are equal.
+ * A chart as data, without its size and colours. Figures with equal content are equal.
  *
  * @param heading the texts around the picture
  * @param x from left to right
@@ -109,7 +109,7 @@ public record Figure(
         return List.copyOf(keys.values());
     }
 
-    /** The series in the lane "no answer". */
+    /** The series in the lane "no answer", a strip above the plot for requests without a latency. */
     List<Series> inLane() {
         return series.stream()
                 .filter(some -> some instanceof Series.Rug rug && rug.edge() == Series.Edge.TOP)

@@ -53,7 +53,7 @@ final class FigureLayout {
 
     static Drawing of(Figure figure, String source) {
         FigureLayout layout = new FigureLayout(figure, new Box(0, 0, WIDTH, HEIGHT));
-        return layout.drawing(layout.heading(), UNDER_PLOT, source);
+        return layout.drawing(layout.writeHeading(), UNDER_PLOT, source);
     }
 
     static Drawing compact(Figure figure) {
@@ -82,19 +82,19 @@ final class FigureLayout {
     }
 
     private Drawing drawing(double headingBottom, double underPlot, String source) {
-        double y = legend(headingBottom);
-        double left = left();
-        SideLabels beside = new SideLabels(figure, page.width() - MARGIN - left - page.width() / 4);
-        double width = Math.rint(page.width() - MARGIN - beside.width() - left);
+        double y = writeLegend(headingBottom);
+        double left = plotLeft();
+        SideLabels sideLabels = new SideLabels(figure, page.width() - MARGIN - left - page.width() / 4);
+        double width = Math.rint(page.width() - MARGIN - sideLabels.width() - left);
         BandLabels labels = BandLabels.of(figure, left, width, page.width() - MARGIN);
         double top = Math.rint(y + labels.height());
         Box plot = new Box(left, top, width, Math.rint(page.height() - underPlot - top));
         labels.draw(plot, page.width() - MARGIN, canvas);
-        PlotScale place = new PlotScale(figure, plot);
-        canvas.add(plot(place, labels.shaded(), canvas));
-        beside.draw(place, canvas);
+        PlotScale scale = new PlotScale(figure, plot);
+        canvas.add(plot(scale, labels.shaded(), canvas));
+        sideLabels.draw(scale, canvas);
         canvas.text(AXIS, Anchor.END, plot.right(), page.height() - 14, label(figure.x()));
-        notice(plot);
+        writeNotice(plot);
         canvas.optionalText(TextStyle.muted(12), Anchor.START, MARGIN, page.height() - 14, source);
         return canvas.drawing(
                 new Style.Classes("figure"),
@@ -105,103 +105,103 @@ final class FigureLayout {
     }
 
     /** The axes and marks of a figure in its place. */
-    static Mark.Plot plot(PlotScale place, List<Figure.Band> shaded, Canvas canvas) {
-        Figure figure = place.figure();
-        Box plot = place.plot();
-        List<Tick> heights = new ArrayList<>(apart(
-                ticks(yTicks(figure, plot.height() < LOW_PLOT ? 5 : 7), place::height),
+    static Mark.Plot plot(PlotScale scale, List<Figure.Band> shaded, Canvas canvas) {
+        Figure figure = scale.figure();
+        Box plot = scale.plot();
+        List<Tick> yAxisTicks = new ArrayList<>(apart(
+                ticks(yTicks(figure, plot.height() < LOW_PLOT ? 5 : 7), scale::height),
                 _ -> Mark.Plot.TICK.size()));
-        if (place.lane() > 0) {
-            heights.add(new Tick(plot.y() + PlotScale.IN_LANE / 2, NO_ANSWER));
+        if (scale.lane() > 0) {
+            yAxisTicks.add(new Tick(plot.y() + PlotScale.IN_LANE / 2, NO_ANSWER));
         }
-        int across = (int) Math.clamp(plot.width() / TICK_ROOM, 5, 10);
+        int maxXTicks = (int) Math.clamp(plot.width() / TICK_ROOM, 5, 10);
         return new Mark.Plot(
                 plot,
                 apart(
-                        ticks(Ticks.of(figure.x(), across), f -> plot.x() + f * plot.width()),
+                        ticks(Ticks.of(figure.x(), maxXTicks), f -> plot.x() + f * plot.width()),
                         tick -> Mark.Plot.TICK.width(tick.label()) + 2),
-                heights,
-                shaded.stream().map(band -> place.band(band.from(), band.to())).toList(),
-                MarkLayout.of(place, canvas),
+                yAxisTicks,
+                shaded.stream().map(band -> scale.band(band.from(), band.to())).toList(),
+                MarkLayout.of(scale, canvas),
                 figure.x() instanceof Axis.Numbers x && x.isTime()
                         ? new Mark.Plot.Seconds(x.from(), x.to())
                         : null);
     }
 
     /** Writes title and subtitle, and returns where they end. A long title is smaller, and then has more lines. */
-    private double heading() {
+    private double writeHeading() {
         double room = page.width() - 2 * MARGIN;
         double fitting = Math.floor(room / TextStyle.plain(1, true).width(figure.title()));
         double size = Math.clamp(fitting, SMALLEST_TITLE, LARGEST_TITLE);
-        double y = lines(figure.title(), TextStyle.plain(size, true), 36);
+        double y = writeLines(figure.title(), TextStyle.plain(size, true), 36);
         for (String paragraph : figure.subtitle().lines().toList()) {
-            y = lines(paragraph, SUBTITLE, y + 24);
+            y = writeLines(paragraph, SUBTITLE, y + 24);
         }
         return y + 10;
     }
 
     /** Writes a text from this base line on; returns the base line of its last line. */
-    private double lines(String words, TextStyle look, double first) {
+    private double writeLines(String words, TextStyle look, double first) {
         double step = look.size() + 5;
         List<String> lines = TextWidth.lines(words, look, page.width() - 2 * MARGIN, MOST_LINES);
         return Math.max(first, canvas.textLines(look, MARGIN, first - step, step, lines));
     }
 
     /** Writes the label of the y axis, and the legend to the right of it, or above it if a key is too long; returns where they end. */
-    private double legend(double y) {
+    private double writeLegend(double y) {
         String label = hasUnitsAtTicks(figure) ? figure.y().label() : label(figure.y());
         double from = MARGIN + AXIS.width(label) + 30;
-        double base = y + 18;
+        double baseline = y + 18;
         List<Series> row = new ArrayList<>();
-        double used = 0;
+        double rowWidth = 0;
         for (Series series : figure.legend()) {
             double width = keyWidth(series);
-            if (!row.isEmpty() && from + used + width > page.width() - MARGIN) {
-                base = keys(row, base) + LEGEND_ROW;
+            if (!row.isEmpty() && from + rowWidth + width > page.width() - MARGIN) {
+                baseline = writeLegendRow(row, baseline) + LEGEND_ROW;
                 row.clear();
-                used = 0;
+                rowWidth = 0;
             }
             row.add(series);
-            used += width;
+            rowWidth += width;
         }
-        base = keys(row, base);
-        if (page.width() - used - MARGIN + BEFORE_KEY < MARGIN + AXIS.width(label)) {
-            base += LEGEND_ROW;
+        baseline = writeLegendRow(row, baseline);
+        if (page.width() - rowWidth - MARGIN + BEFORE_KEY < MARGIN + AXIS.width(label)) {
+            baseline += LEGEND_ROW;
         }
-        canvas.text(AXIS, MARGIN, base, label);
-        return base + 10;
+        canvas.text(AXIS, MARGIN, baseline, label);
+        return baseline + 10;
     }
 
-    /** Returns the last base line, since a key that is wider than the page takes several. */
-    private double keys(List<Series> row, double base) {
+    /** Writes a row of the legend. Returns the last base line, since a key that is wider than the page takes several lines. */
+    private double writeLegendRow(List<Series> row, double baseline) {
         double x = Math.max(
                 0,
                 page.width()
                         - MARGIN
                         - row.stream().mapToDouble(FigureLayout::keyWidth).sum());
-        double y = base;
+        double y = baseline;
         for (Series series : row) {
-            canvas.add(MarkLayout.key(series, new Position(x + 30, base - 5)));
+            canvas.add(MarkLayout.key(series, new Position(x + 30, baseline - 5)));
             List<String> name =
                     TextWidth.wrapped(series.name(), BODY, page.width() - MARGIN - 44, MOST_LINES);
-            y = canvas.textLines(BODY, x + 44, base - LEGEND_ROW, LEGEND_ROW, name);
+            y = canvas.textLines(BODY, x + 44, baseline - LEGEND_ROW, LEGEND_ROW, name);
             x += keyWidth(series);
         }
-        return Math.max(base, y);
+        return Math.max(baseline, y);
     }
 
     private static double keyWidth(Series series) {
         return 44 + BODY.width(series.name());
     }
 
-    private void notice(Box plot) {
+    private void writeNotice(Box plot) {
         double x = plot.x() + plot.width() / 2;
         double y = plot.y() + plot.height() / 2;
         canvas.text(TextStyle.muted(20), Anchor.MIDDLE, x, y, figure.heading().notice());
     }
 
     /** Where the plot begins: right of the widest label of the y axis. */
-    private double left() {
+    private double plotLeft() {
         double widest = yTicks(figure, 7).stream()
                 .mapToDouble(mark -> Mark.Plot.TICK.width(mark.label()))
                 .reduce(figure.inLane().isEmpty() ? 0 : Mark.Plot.TICK.width(NO_ANSWER), Math::max);

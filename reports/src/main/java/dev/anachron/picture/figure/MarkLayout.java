@@ -19,17 +19,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Converts the marks of a figure into marks of a drawing, with their labels. */
+/** Converts the series of a figure (points, lines, bars and so on) into marks at their positions in a drawing, with their labels and legend keys. */
 final class MarkLayout {
     /** More marks than this are a cloud, which texts may cover. */
-    private static final int CLOUD = 60;
+    private static final int MAX_AVOIDED_MARKS = 60;
 
     private static final double DOT = 7;
 
     /** The dots of a plot that is narrower than half a slide. */
     private static final double SMALL_DOT = 5.5;
 
-    private static final double SPOT = 3;
+    private static final double SPOT_SIZE = 3;
     private static final double BIG_DOT = 11;
     private static final TextStyle LABEL = TextStyle.plain(13, true);
 
@@ -44,22 +44,22 @@ final class MarkLayout {
     private static final TextStyle CARD = TextStyle.plain(14, true);
 
     private static final double CELL_FRAME = 2.5;
-    private static final double CELL_WORDS_LEAST = 9;
-    private static final double CELL_WORDS_MOST = 16;
+    private static final double MIN_CELL_FONT = 9;
+    private static final double MAX_CELL_FONT = 16;
 
-    private final PlotScale place;
+    private final PlotScale scale;
     private final Canvas canvas;
     private final List<Mark.Simple> marks = new ArrayList<>();
 
-    private MarkLayout(PlotScale place, Canvas canvas) {
-        this.place = place;
+    private MarkLayout(PlotScale scale, Canvas canvas) {
+        this.scale = scale;
         this.canvas = canvas;
     }
 
     /** The marks of the plot. Their labels go to the canvas. */
-    static List<Mark.Simple> of(PlotScale place, Canvas canvas) {
-        MarkLayout layout = new MarkLayout(place, canvas);
-        place.figure().series().forEach(layout::add);
+    static List<Mark.Simple> of(PlotScale scale, Canvas canvas) {
+        MarkLayout layout = new MarkLayout(scale, canvas);
+        scale.figure().series().forEach(layout::add);
         layout.marks.forEach(layout::keepClear);
         return layout.marks;
     }
@@ -68,10 +68,10 @@ final class MarkLayout {
     private void keepClear(Mark.Simple mark) {
         switch (mark) {
             case Mark.Dots dots
-            when dots.places().size() <= CLOUD ->
+            when dots.places().size() <= MAX_AVOIDED_MARKS ->
                 dots.places().forEach(at -> keepClear(at, dots.size()));
             case Mark.Lines lines
-            when lines.lines().size() <= CLOUD ->
+            when lines.lines().size() <= MAX_AVOIDED_MARKS ->
                 lines.lines().forEach(line -> canvas.keepClear(line, true));
             case Mark.Polyline line
             when line.places().size() == 2 ->
@@ -135,7 +135,7 @@ final class MarkLayout {
             case Series.Area area ->
                 marks.add(new Mark.Polyline(
                         new Style.Paint(area.role(), Pen.WASH),
-                        area.outline().stream().map(place::at).toList(),
+                        area.outline().stream().map(scale::at).toList(),
                         true));
             case Series.Bars bars -> bars(bars);
             case Series.Spans spans -> spans(spans);
@@ -158,18 +158,18 @@ final class MarkLayout {
         marks.add(new Mark.Lines(
                 style,
                 ways.ways().stream()
-                        .map(way -> Segment.between(place.at(way.from()), place.at(way.to())))
+                        .map(way -> Segment.between(scale.at(way.from()), scale.at(way.to())))
                         .toList()));
     }
 
     private void points(Series.Points points) {
         List<Position> plain = new ArrayList<>();
         List<Position> big = new ArrayList<>();
-        Set<Long> spots = new HashSet<>();
+        Set<Long> occupiedSpots = new HashSet<>();
         for (Series.Point point : points.points()) {
-            Position at = place.at(point.at());
-            // In a small plot, many marks fall on one spot.
-            if (spots.add((Math.round(at.x() / SPOT) << 16) + Math.round(at.y() / SPOT))
+            Position at = scale.at(point.at());
+            // Of the dots on one spot only the first is drawn. The key packs x and y.
+            if (occupiedSpots.add((Math.round(at.x() / SPOT_SIZE) << 16) + Math.round(at.y() / SPOT_SIZE))
                     || point.emphasised()) {
                 (point.emphasised() ? big : plain).add(at);
             }
@@ -177,11 +177,11 @@ final class MarkLayout {
                 keepClear(at, BIG_DOT);
                 Style lead = new Style.Paint(points.role(), Pen.THIN);
                 canvas.add(
-                        Label.naming(at, point.note(), LABEL, lead, place.plot().grown(-2, -1)));
+                        Label.naming(at, point.note(), LABEL, lead, scale.plot().grown(-2, -1)));
             }
         }
         if (!plain.isEmpty()) {
-            double size = 2 * place.plot().width() < FigureLayout.WIDTH ? SMALL_DOT : DOT;
+            double size = 2 * scale.plot().width() < FigureLayout.WIDTH ? SMALL_DOT : DOT;
             marks.add(dots(points.role(), points.shape(), size, plain));
         }
         if (!big.isEmpty()) {
@@ -203,18 +203,18 @@ final class MarkLayout {
     }
 
     private void cells(Series.Cells cells) {
-        double width = Math.abs(place.x(cells.width()) - place.x(0));
-        double height = Math.abs(place.y(cells.height()) - place.y(0));
+        double width = Math.abs(scale.x(cells.width()) - scale.x(0));
+        double height = Math.abs(scale.y(cells.height()) - scale.y(0));
         List<Box> frames = new ArrayList<>();
         List<Box> boxes = new ArrayList<>();
         for (Series.Cell cell : cells.cells()) {
-            Position middle = place.at(cell.at());
+            Position middle = scale.at(cell.at());
             Box box = new Box(middle.x() - width / 2, middle.y() - height / 2, width, height);
             if (cell.framed()) {
                 frames.add(box);
             }
             boxes.add(cell.framed() ? box.grown(-CELL_FRAME, -CELL_FRAME) : box);
-            words(cell, middle, width - 2 * CELL_FRAME - 4, height);
+            writeCellText(cell, middle, width - 2 * CELL_FRAME - 4, height);
         }
         if (!frames.isEmpty()) {
             marks.add(boxes(cells.role(), false, frames));
@@ -222,13 +222,13 @@ final class MarkLayout {
         marks.add(boxes(cells.role(), true, boxes));
     }
 
-    /** Writes a text as large as the space permits, but not larger than others. */
-    private void words(Series.Cell cell, Position middle, double width, double height) {
-        double size = Math.clamp(height / 3, CELL_WORDS_LEAST, CELL_WORDS_MOST);
-        int most = Math.max(1, (int) (height / (2.4 * CELL_WORDS_LEAST)));
+    /** Writes a cell's two texts in its middle, as large as the cell permits within fixed limits. */
+    private void writeCellText(Series.Cell cell, Position middle, double width, double height) {
+        double size = Math.clamp(height / 3, MIN_CELL_FONT, MAX_CELL_FONT);
+        int maxLines = Math.max(1, (int) (height / (2.4 * MIN_CELL_FONT)));
         List<Line> lines =
-                new ArrayList<>(lines(cell.mark(), TextStyle.plain(size, true), width, most));
-        int mostBelow = Math.max(most, 2 * most - lines.size());
+                new ArrayList<>(lines(cell.mark(), TextStyle.plain(size, true), width, maxLines));
+        int mostBelow = Math.max(maxLines, 2 * maxLines - lines.size());
         lines.addAll(lines(cell.words(), TextStyle.plain(size, false), width, mostBelow));
         double y = middle.y() - lines.stream().mapToDouble(Line::height).sum() / 2;
         for (Line line : lines) {
@@ -240,28 +240,28 @@ final class MarkLayout {
     private record Line(String words, TextStyle look, double height) {}
 
     /** Shrinks a wide text, then wraps it, and then shortens it in its middle, since similar texts differ at the end. */
-    private static List<Line> lines(String words, TextStyle look, double width, int most) {
+    private static List<Line> lines(String words, TextStyle look, double width, int maxLines) {
         double size = look.size() * Math.min(1, width / look.width(words));
         if (words.isEmpty()) {
             return List.of();
-        } else if (size >= CELL_WORDS_LEAST) {
+        } else if (size >= MIN_CELL_FONT) {
             return List.of(new Line(words, TextStyle.plain(size, look.bold()), 1.2 * look.size()));
         }
-        TextStyle least = TextStyle.plain(CELL_WORDS_LEAST, look.bold());
-        return TextWidth.linesWithEnd(words, least, width, most).stream()
-                .map(line -> new Line(line, least, 1.2 * CELL_WORDS_LEAST))
+        TextStyle least = TextStyle.plain(MIN_CELL_FONT, look.bold());
+        return TextWidth.linesWithEnd(words, least, width, maxLines).stream()
+                .map(line -> new Line(line, least, 1.2 * MIN_CELL_FONT))
                 .toList();
     }
 
     /** A link runs from the bottom of one card to the top of another. */
     private Segment link(Series.Link link) {
-        Position from = place.at(link.from());
-        Position to = place.at(link.to());
+        Position from = scale.at(link.from());
+        Position to = scale.at(link.to());
         return new Segment(from.x(), from.y() + CARD_HEIGHT / 2, to.x(), to.y() - CARD_HEIGHT / 2);
     }
 
     private Box frame(Series.Card card) {
-        Position middle = place.at(card.at());
+        Position middle = scale.at(card.at());
         double width = CARD_HEIGHT + 4 + CARD.width(card.words());
         return new Box(middle.x() - width / 2, middle.y() - CARD_HEIGHT / 2, width, CARD_HEIGHT);
     }
@@ -279,7 +279,7 @@ final class MarkLayout {
     private List<Position> path(Series.Line line) {
         List<Position> path = new ArrayList<>();
         for (Series.Vertex vertex : line.vertices()) {
-            Position at = place.at(vertex);
+            Position at = scale.at(vertex);
             if (line.stepped() && !path.isEmpty()) {
                 path.add(new Position(at.x(), path.getLast().y()));
             }
@@ -291,23 +291,23 @@ final class MarkLayout {
     private void bars(Series.Bars bars) {
         List<Box> boxes = new ArrayList<>();
         for (Series.Vertex top : bars.tops()) {
-            double left = place.x(top.x() - bars.width() / 2);
-            double y = place.y(top.y());
-            double width = place.x(top.x() + bars.width() / 2) - left;
-            boxes.add(new Box(left, y, width, place.plot().bottom() - y));
+            double left = scale.x(top.x() - bars.width() / 2);
+            double y = scale.y(top.y());
+            double width = scale.x(top.x() + bars.width() / 2) - left;
+            boxes.add(new Box(left, y, width, scale.plot().bottom() - y));
         }
         marks.add(boxes(bars.role(), false, boxes));
     }
 
     private void spans(Series.Spans spans) {
         boolean thin = spans.height() == Series.Height.THIN;
-        double lane = place.y(1) - place.y(0);
+        double lane = scale.y(1) - scale.y(0);
         List<Box> boxes = new ArrayList<>();
         for (Series.Span span : spans.spans()) {
-            double top = place.y(span.lane()) + lane * (thin ? THIN_TOP : FULL_TOP);
-            double left = place.x(span.from());
+            double top = scale.y(span.lane()) + lane * (thin ? THIN_TOP : FULL_TOP);
+            double left = scale.x(span.from());
             // Even the shortest span is visible.
-            double width = Math.max(2, place.x(span.to()) - left);
+            double width = Math.max(2, scale.x(span.to()) - left);
             boxes.add(new Box(left, top, width, lane * (thin ? THIN_HEIGHT : FULL_HEIGHT)));
             label(span.label(), left, top - 5);
         }
@@ -316,19 +316,19 @@ final class MarkLayout {
 
     /** Writes a label above the beginning of a span, unless another label is there. */
     private void label(String words, double x, double y) {
-        double start = Math.min(x, place.plot().right() - LABEL.width(words));
+        double start = Math.min(x, scale.plot().right() - LABEL.width(words));
         canvas.optionalText(LABEL, Anchor.START, start, y, words);
     }
 
-    /** Each series has a stripe of the lane, so that no client hides another. */
+    /** Draws ticks along an edge. In the lane "no answer" each series has its own stripe, so that no client hides another. */
     private void rug(Series.Rug rug) {
-        List<Series> stripes = Series.withMarks(place.figure().inLane().toArray(Series[]::new));
+        List<Series> stripes = Series.withMarks(scale.figure().inLane().toArray(Series[]::new));
         double height = PlotScale.IN_LANE / Math.max(1, stripes.size());
         double top = rug.edge() == Series.Edge.TOP
-                ? place.plot().y() + stripes.indexOf(rug) * height
-                : place.plot().bottom() - height;
+                ? scale.plot().y() + stripes.indexOf(rug) * height
+                : scale.plot().bottom() - height;
         List<Box> strokes = rug.at().stream()
-                .map(at -> Math.rint(place.x(at)))
+                .map(at -> Math.rint(scale.x(at)))
                 .distinct()
                 .map(x -> new Box(x - 1.5, top, 3, height))
                 .toList();

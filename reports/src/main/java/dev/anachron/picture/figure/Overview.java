@@ -6,7 +6,8 @@ import dev.anachron.report.SetUpLine;
 import java.util.List;
 
 /**
- * Bands of latency above one of staleness, in columns that share their axes.
+ * The data of the overview picture: a column for each variant or client group, with plots of latency above one of
+ * staleness, on shared axes.
  *
  * @param note what is left out; often empty
  * @param first whether nothing broke; {@code report.json} keeps this key

@@ -25,12 +25,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Places the bands of an {@link Overview} under one title and one legend. Long texts make the sheet grow. */
+/** Lays out an {@link Overview} as a grid of plots under one title and legend. A row of the grid is called a band. Long texts make the sheet grow. */
 final class OverviewLayout {
     /** The least share of a slide's height that its plots take. */
-    private static final double PLOTS = 0.605;
+    private static final double MIN_PLOT_SHARE = 0.605;
 
-    private static final double PLOTS_ON_PAGE = 330;
+    private static final double PAGE_PLOTS_HEIGHT = 330;
     private static final double MARGIN = 12;
     private static final double GAP = 24;
     private static final double UNDER_PLOTS = 42;
@@ -39,7 +39,7 @@ final class OverviewLayout {
     private static final int LETTERS_AT_MOST = 500;
 
     /** Faults with more names have lanes, since grey bands cannot tell them apart. */
-    private static final int IN_LEGEND_AT_MOST = 3;
+    private static final int MAX_LEGEND_FAULTS = 3;
 
     private static final TextStyle TITLE = TextStyle.plain(23, true);
     private static final TextStyle SET_UP = TextStyle.muted(14);
@@ -80,7 +80,7 @@ final class OverviewLayout {
         for (double width = FigureLayout.WIDTH; ; width += 32) {
             OverviewLayout layout = new OverviewLayout(overview, width);
             double height = width * 9 / 16;
-            if (layout.textHeight() <= (1 - PLOTS) * height) {
+            if (layout.textHeight() <= (1 - MIN_PLOT_SHARE) * height) {
                 return layout.drawing(height, source);
             }
         }
@@ -89,23 +89,23 @@ final class OverviewLayout {
     static Drawing onPage(List<Column> columns, double width) {
         OverviewLayout layout =
                 new OverviewLayout(new Overview("", SetUpLine.NONE, "", columns, false), width);
-        return layout.drawing(layout.textHeight() + PLOTS_ON_PAGE, "");
+        return layout.drawing(layout.textHeight() + PAGE_PLOTS_HEIGHT, "");
     }
 
     /** The faults that every column with faults has in the same words. A single column labels its faults itself. */
     private static List<Figure.Band> sharedFaults(List<Column> columns) {
-        List<List<Figure.Band>> struck = columns.stream()
+        List<List<Figure.Band>> faultsPerColumn = columns.stream()
                 .map(column -> column.figures().getFirst().bands())
                 .filter(faults -> !faults.isEmpty())
                 .toList();
-        if (struck.size() < 2) {
+        if (faultsPerColumn.size() < 2) {
             return List.of();
         }
-        List<Figure.Band> shared = struck.getFirst().stream()
-                .filter(fault -> struck.stream().allMatch(faults -> isAmong(fault, faults)))
+        List<Figure.Band> shared = faultsPerColumn.getFirst().stream()
+                .filter(fault -> faultsPerColumn.stream().allMatch(faults -> isAmong(fault, faults)))
                 .toList();
         long names = shared.stream().map(Figure.Band::label).distinct().count();
-        return names <= IN_LEGEND_AT_MOST ? shared : List.of();
+        return names <= MAX_LEGEND_FAULTS ? shared : List.of();
     }
 
     private static boolean isAmong(Figure.Band fault, List<Figure.Band> faults) {
@@ -150,7 +150,7 @@ final class OverviewLayout {
         return bottom + 5;
     }
 
-    /** Clients come first. */
+    /** The rank in the legend: dots of client groups, then other dots, then the rest. */
     private static int placeInLegend(Series series) {
         return series instanceof Series.Points ? Role.OF_GROUPS.contains(series.role()) ? 0 : 1 : 2;
     }
@@ -164,14 +164,14 @@ final class OverviewLayout {
     /** Writes name, settings and verdict above each column, and returns where the longest ends. */
     private double columnHeads(double above) {
         double bottom = above;
-        double verdicts = above;
+        double verdictTop = above;
         for (int i = 0; i < columns.size(); i++) {
             double y = write(columns.get(i).name(), NAME, left(i), above, room());
-            verdicts = Math.max(
-                    verdicts, write(columns.get(i).settings(), SETTINGS, left(i), y, room()));
+            verdictTop = Math.max(
+                    verdictTop, write(columns.get(i).settings(), SETTINGS, left(i), y, room()));
         }
         for (int i = 0; i < columns.size(); i++) {
-            double y = write(columns.get(i).harm(), HARM, left(i), verdicts, room());
+            double y = write(columns.get(i).harm(), HARM, left(i), verdictTop, room());
             bottom = Math.max(bottom, write(columns.get(i).verdict(), BODY, left(i), y, room()));
         }
         return bottom + 4;
@@ -213,7 +213,7 @@ final class OverviewLayout {
     }
 
     private Drawing drawing(double height, String source) {
-        double share = (height - textHeight())
+        double heightPerWeight = (height - textHeight())
                 / bands.stream().mapToDouble(OverviewLayout::weight).sum();
         double y = top + lanesHeight();
         for (int i = 0; i < columns.size(); i++) {
@@ -223,7 +223,7 @@ final class OverviewLayout {
             double captions = band == 0 ? y : y + 5;
             write(bands.get(band).y().label(), BAND, MARGIN, captions, left);
             y += captionHeight(band);
-            double plotHeight = share * weight(bands.get(band));
+            double plotHeight = heightPerWeight * weight(bands.get(band));
             for (int i = 0; i < columns.size(); i++) {
                 write(columns.get(i).figures().get(band).title(), BODY, left(i), captions, room());
                 plot(i, band, new Box(left(i), y, columnWidth, plotHeight));
@@ -241,7 +241,7 @@ final class OverviewLayout {
         return canvas.drawing(new Style.Classes("figure"), width, height, overview.title(), alt());
     }
 
-    /** Without a stale read, an axis has only its zero, and needs little height. */
+    /** A band's relative height. An axis with fixed ticks, as for a run without stale reads, needs little. */
     private static double weight(Figure band) {
         return band.y() instanceof Axis.Ticked ? 0.2 : 1;
     }
@@ -256,7 +256,7 @@ final class OverviewLayout {
                 .collect(Collectors.joining("; ", "Latency and staleness over time. ", ""));
     }
 
-    /** Only the outer plots label their ticks, since all have the same. */
+    /** Draws one plot of the grid. Only the left and bottom ones label their ticks, since all share their axes. */
     private void plot(int column, int band, Box area) {
         Figure figure = columns.get(column).figures().get(band);
         List<Figure.Band> shaded = sharedFaults.isEmpty()

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A group of marks. The set is closed, since every renderer draws every kind.
- * Results store these records, so their names and components must stay.
+ * A group of marks of one kind and colour in a chart, such as points, a line or bars. The set is closed, since every
+ * renderer draws every kind. Results store these records, so their names and components must stay.
  */
 public sealed interface Series {
     /** The name in the legend; empty if the series has no key. */
@@ -159,7 +159,7 @@ public sealed interface Series {
         THIN
     }
 
-    /** Separate straight lines between positions. Lanes have no height. */
+    /** Separate straight lines, each between two positions. */
     record Ways(String name, Role role, Pen pen, List<Link> ways) implements Series {
         public Ways {
             ways = List.copyOf(ways);

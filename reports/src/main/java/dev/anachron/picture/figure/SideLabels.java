@@ -11,10 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The labels to the right of the plot. Each is as near to its height as the others allow, and a
- * thin line leads to one that had to move.
- */
+/** Places and draws the labels right of a plot. Each is as near to its value as the others allow, and a thin line leads to one that had to move. */
 final class SideLabels {
     private static final double SIZE = 13;
     private static final double ROW = 15;
@@ -48,30 +45,30 @@ final class SideLabels {
         return TextStyle.plain(1, false).widest(labels.stream().map(Label::words));
     }
 
-    void draw(PlotScale place, Canvas canvas) {
+    void draw(PlotScale scale, Canvas canvas) {
         List<Label> sorted = labels.stream()
-                .sorted(Comparator.comparingDouble(label -> place.y(label.y)))
+                .sorted(Comparator.comparingDouble(label -> scale.y(label.y)))
                 .toList();
-        Box plot = place.plot();
+        Box plot = scale.plot();
         double row = Math.min(ROW, plot.height() / Math.max(1, sorted.size()));
         double[] heights = new double[sorted.size()];
-        // The names of faults are above the plot.
-        double free = plot.y() + row / 2;
+        // Push labels down from the plot's top, then up from its bottom, until none overlap.
+        double nextFreeY = plot.y() + row / 2;
         for (int i = 0; i < heights.length; i++) {
-            heights[i] = Math.max(free, place.y(sorted.get(i).y));
-            free = heights[i] + row;
+            heights[i] = Math.max(nextFreeY, scale.y(sorted.get(i).y));
+            nextFreeY = heights[i] + row;
         }
-        free = plot.bottom() - row / 2;
+        nextFreeY = plot.bottom() - row / 2;
         for (int i = heights.length - 1; i >= 0; i--) {
-            heights[i] = Math.min(free, heights[i]);
-            free = heights[i] - row;
+            heights[i] = Math.min(nextFreeY, heights[i]);
+            nextFreeY = heights[i] - row;
         }
         for (int i = 0; i < heights.length; i++) {
             Label label = sorted.get(i);
             TextStyle look = TextStyle.of(Math.min(size, row - 1), false, label.role);
             double x = plot.right() + GAP;
             canvas.text(look, x, heights[i] + 4.5, label.words);
-            double wanted = Math.max(plot.y() + row / 2, place.y(label.y));
+            double wanted = Math.max(plot.y() + row / 2, scale.y(label.y));
             if (Math.abs(wanted - heights[i]) > 2) {
                 Segment lead = new Segment(plot.right(), wanted, x - 3, heights[i]);
                 canvas.line(label.role, Pen.THIN, lead);

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Breaks and shortens texts. */
+/** Fits texts into a width, by breaking them into lines or shortening them with an ellipsis. */
 public final class TextWidth {
     private TextWidth() {}
 
@@ -18,11 +18,11 @@ public final class TextWidth {
             return words;
         }
         int kept = 0;
-        double used = look.width("…");
+        double usedWidth = look.width("…");
         while (true) {
             int next = words.offsetByCodePoints(kept, 1);
-            used += look.width(words.substring(kept, next));
-            if (used > width) {
+            usedWidth += look.width(words.substring(kept, next));
+            if (usedWidth > width) {
                 return atWord(words, kept);
             }
             kept = next;
@@ -30,13 +30,13 @@ public final class TextWidth {
     }
 
     /** The text broken between words. If it needs more lines than allowed, the last one is cut. */
-    public static List<String> lines(String words, TextStyle look, double width, int most) {
-        return lines(words, look, width, most, line -> cut(line, look, width));
+    public static List<String> lines(String words, TextStyle look, double width, int maxLines) {
+        return lines(words, look, width, maxLines, line -> cut(line, look, width));
     }
 
     /** The text broken between words. A line that is too long is shortened in its middle. */
-    public static List<String> linesWithEnd(String words, TextStyle look, double width, int most) {
-        return lines(words, look, width, most, line -> {
+    public static List<String> linesWithEnd(String words, TextStyle look, double width, int maxLines) {
+        return lines(words, look, width, maxLines, line -> {
             int letters = Math.min(line.length(), (int) width);
             while (letters > 3 && look.width(Shortening.of(line, letters)) > width) {
                 letters--;
@@ -46,11 +46,11 @@ public final class TextWidth {
     }
 
     private static List<String> lines(
-            String words, TextStyle look, double width, int most, UnaryOperator<String> shortened) {
+            String words, TextStyle look, double width, int maxLines, UnaryOperator<String> shortened) {
         List<String> lines = new ArrayList<>();
         String rest = words.strip();
         while (!rest.isEmpty()) {
-            int end = lines.size() + 1 == most ? rest.length() : fitting(rest, look, width);
+            int end = lines.size() + 1 == maxLines ? rest.length() : fitting(rest, look, width);
             lines.add(shortened.apply(rest.substring(0, end)));
             rest = rest.substring(end).strip();
         }
@@ -58,10 +58,10 @@ public final class TextWidth {
     }
 
     /** Like {@link #lines}, but a word that is wider than a line continues in the next, after a hyphen if it has one. */
-    public static List<String> wrapped(String words, TextStyle look, double width, int most) {
+    public static List<String> wrapped(String words, TextStyle look, double width, int maxLines) {
         List<String> lines = new ArrayList<>();
         String rest = words.strip();
-        while (!rest.isEmpty() && lines.size() + 1 < most) {
+        while (!rest.isEmpty() && lines.size() + 1 < maxLines) {
             int end = fitting(rest, look, width);
             if (look.width(rest.substring(0, end)) > width) {
                 end = withinWord(rest, look, width);

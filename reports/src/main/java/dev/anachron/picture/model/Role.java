@@ -57,7 +57,7 @@ public enum Role {
     FOURTH_VALUE,
     FIFTH_VALUE;
 
-    /** Any two of these differ in grey, too. */
+    /** The background colours for values. They can be told apart in a grey print, too. */
     public static final List<Role> OF_VALUES =
             List.of(FIRST_VALUE, SECOND_VALUE, THIRD_VALUE, FOURTH_VALUE, FIFTH_VALUE);
 
@@ -85,9 +85,7 @@ public enum Role {
         return OF_TERMS.get(number % OF_TERMS.size());
     }
 
-    /**
-     * Whether a smaller number has the same colour, so that another feature must distinguish them.
-     */
+    /** Whether a smaller number has the same colour, so that another feature must distinguish them. */
     public static boolean repeats(int number) {
         return number >= NUMBERED.size();
     }

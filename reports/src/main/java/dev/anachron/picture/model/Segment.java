@@ -2,9 +2,9 @@ package dev.anachron.picture.model;
 
 import java.util.List;
 
-/** A straight line. */
+/** A straight line between two points, with the geometry for arrow heads and for crossings with boxes and other lines. */
 public record Segment(double x, double y, double endX, double endY) {
-    private static final double HEAD = 9;
+    private static final double HEAD_LENGTH = 9;
 
     public static Segment between(Position from, Position to) {
         return new Segment(from.x(), from.y(), to.x(), to.y());
@@ -27,12 +27,12 @@ public record Segment(double x, double y, double endX, double endY) {
     /** The corners of an arrow's head at the segment's end. */
     public List<Position> head() {
         double length = Math.max(0.1, Math.sqrt((endX - x) * (endX - x) + (endY - y) * (endY - y)));
-        double u = (endX - x) / length;
-        double v = (endY - y) / length;
+        double unitX = (endX - x) / length;
+        double unitY = (endY - y) / length;
         return List.of(
                 at(1),
-                new Position(endX - u * HEAD - v * 4, endY - v * HEAD + u * 4),
-                new Position(endX - u * HEAD + v * 4, endY - v * HEAD - u * 4));
+                new Position(endX - unitX * HEAD_LENGTH - unitY * 4, endY - unitY * HEAD_LENGTH + unitX * 4),
+                new Position(endX - unitX * HEAD_LENGTH + unitY * 4, endY - unitY * HEAD_LENGTH - unitX * 4));
     }
 
     /** The pieces of this segment before and after a box. */

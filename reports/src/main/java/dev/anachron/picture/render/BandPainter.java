@@ -11,8 +11,8 @@ import java.util.Arrays;
 
 /** Shades the bands of a plot in whole, opaque pixels, since blending so large an area costs more than most charts. */
 final class BandPainter {
-    private static final int PAPER = 0xFF;
-    private static final int INK = 0x22;
+    private static final int PAPER_GREY = 0xFF;
+    private static final int INK_GREY = 0x22;
     private static final int OPACITY = 20;
 
     private BandPainter() {}
@@ -30,7 +30,7 @@ final class BandPainter {
         for (int x = 1; x <= greys.length; x++) {
             int grey = greys[from];
             if (x == greys.length || greys[x] != grey) {
-                if (grey != PAPER) {
+                if (grey != PAPER_GREY) {
                     pixels.setColor(new Color(grey, grey, grey));
                     pixels.fillRect(from, top, x - from, height);
                 }
@@ -43,12 +43,12 @@ final class BandPainter {
     /** The grey of each column of pixels, darker where bands overlap. */
     private static int[] greys(Mark.Plot plot, double scale) {
         int[] greys = new int[pixel(plot.area().right(), scale)];
-        Arrays.fill(greys, PAPER);
+        Arrays.fill(greys, PAPER_GREY);
         for (Box band : plot.bands()) {
             // A band without length is still a line.
             int to = Math.min(greys.length, pixel(Math.max(band.right(), band.x() + 1), scale));
             for (int x = pixel(Math.max(band.x(), plot.area().x()), scale); x < to; x++) {
-                greys[x] -= (greys[x] - INK) * OPACITY / PAPER;
+                greys[x] -= (greys[x] - INK_GREY) * OPACITY / PAPER_GREY;
             }
         }
         return greys;

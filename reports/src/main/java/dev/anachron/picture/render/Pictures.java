@@ -4,7 +4,7 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether this machine can draw pictures. */
+/** Checks whether this Java can paint PNG files, and words the notices for the user if font libraries or letters are missing. */
 public final class Pictures {
     private static final int LETTERS_SHOWN = 3;
 

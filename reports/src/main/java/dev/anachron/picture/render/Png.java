@@ -91,19 +91,19 @@ public final class Png {
             }
         }
         for (Mark mark : drawing.marks()) {
-            pin(graphics);
+            setFixedHints(graphics);
             if (mark instanceof Mark.Plot plot) {
                 PlotPainter.paint(drawing, plot, graphics);
             } else {
                 Mark.simple(List.of(mark)).forEach(simple -> MarkPainter.paint(graphics, simple));
             }
         }
-        pin(graphics);
+        setFixedHints(graphics);
         drawing.texts().forEach(text -> text(graphics, text));
     }
 
     /** Sets every hint whose default could differ between machines. */
-    private static void pin(Graphics2D graphics) {
+    private static void setFixedHints(Graphics2D graphics) {
         graphics.setRenderingHint(
                 RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
         graphics.setRenderingHint(

@@ -58,7 +58,7 @@ final class SvgPath {
         return path.data.toString();
     }
 
-    /** Some programs do not draw a stroke without length. */
+    /** A tiny stroke at each place, which round ends turn into a dot. It has a length, since some programs draw nothing otherwise. */
     static String points(List<Position> places) {
         SvgPath path = new SvgPath();
         places.forEach(at -> path.add("M", at.x(), at.y()).add("h.1"));

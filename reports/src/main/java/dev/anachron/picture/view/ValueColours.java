@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Gives each value one colour for all pictures of a run. A value is spelled with its object, as in {@code x=3}. */
+/** Gives each value, such as {@code x=3}, one background colour for all pictures of a run, so that values which follow each other in a lane differ. */
 public final class ValueColours {
     public static final ValueColours NONE = new ValueColours(List.of(), List.of());
 
     /** The first values of a script are enough, since only a short one has a table of steps. */
-    private static final int OF_SCRIPT = 200;
+    private static final int MAX_SCRIPT_VALUES = 200;
 
     private final Map<String, Role> colours = new LinkedHashMap<>();
 
@@ -56,14 +56,14 @@ public final class ValueColours {
                         .addAll(lane.subList(Math.max(0, i - 1), Math.min(lane.size(), i + 2)));
             }
         }
-        neighbours.forEach((value, beside) -> colours.put(value, unlike(beside, palette)));
+        neighbours.forEach((value, beside) -> colours.put(value, leastUsedBy(beside, palette)));
     }
 
     /** For each object at each node, the values that it had during a script. */
     private static Stream<List<String>> held(Judged judged) {
         Map<List<Object>, List<String>> byPlace = new LinkedHashMap<>();
         judged.run().states().values().stream()
-                .limit(OfferedLoad.hasWorkload(judged) ? 0 : OF_SCRIPT)
+                .limit(OfferedLoad.hasWorkload(judged) ? 0 : MAX_SCRIPT_VALUES)
                 .forEach(localValue -> Stream.ofNullable(localValue.value())
                         .filter(value -> !Value.isEmpty(value))
                         .forEach(value -> byPlace.computeIfAbsent(
@@ -86,8 +86,8 @@ public final class ValueColours {
                 value, Role.OF_VALUES.get(Math.floorMod(value.hashCode(), Role.OF_VALUES.size())));
     }
 
-    /** The next colour in turn that none of these values has. */
-    private Role unlike(List<String> values, List<Role> palette) {
+    /** The colour that the fewest of these values have; in a tie, the next one of the palette. */
+    private Role leastUsedBy(List<String> values, List<Role> palette) {
         return IntStream.range(0, palette.size())
                 .mapToObj(skip -> palette.get((colours.size() + skip) % palette.size()))
                 .min(Comparator.comparingLong(role -> values.stream()

@@ -7,7 +7,7 @@ import dev.anachron.report.Texts;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A kind of picture of one variant. */
+/** The base class of the charts about one variant. A subclass draws the figure, and this class helps with its heading. {@link Charts} lists them. */
 public abstract class Chart extends ChartKind {
     protected Chart(Section section, String name, String title, String caption) {
         super(section, name, title, caption);

@@ -13,10 +13,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The colours and labels of the rows of {@link Pooling} in a chart.
+ * The client groups that a chart tells apart, with their colours and labels. They are the rows of the table
+ * ({@link Pooling}) if those fit.
  *
  * @param names the names of the rows; the empty name means all clients
- * @param parts the entries of {@code clients} if they are few, so that a shared row can say whose its requests are
+ * @param parts the scenario's own client groups if they are few, to name the sender within a merged row
  * @param merged whether the chart has no room for the rows of the table
  */
 public record ClientGroups(List<String> names, List<String> parts, boolean merged) {
@@ -83,7 +84,7 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
                 .toList();
     }
 
-    /** Colours tell groups apart. With only one group they are free for this usual meaning. Merged groups have none. */
+    /** A group's colour; {@code usual} if the chart has only one group, and black for a group that it does not tell apart. */
     public Role colour(String group, Role usual) {
         if (names.size() == 1) {
             return usual;
@@ -112,7 +113,7 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
                 : apart;
     }
 
-    /** {@code tokyo: }, to stand before the words for some requests. A shared row names the only part that sends their kind, or nobody. */
+    /** A prefix such as {@code tokyo: }. If all clients share a row, it names the only part that sends this kind of request, or is empty. */
     public String prefix(Judged judged, String group, OperationKind kind) {
         if (names.size() > 1) {
             return group + ": ";

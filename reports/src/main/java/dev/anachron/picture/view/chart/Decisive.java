@@ -29,14 +29,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A moment for still pictures of the nodes.
+ * A decisive moment of a run, such as when a promise broke. The static methods choose these moments for the still
+ * pictures of the nodes, and fetch the nodes' states at them.
  *
  * @param atNanos the moment
  * @param words the decisive event in a few words
  */
 public record Decisive(long atNanos, String words) {
     /** A read may return a whole set, for which a heading has no room. */
-    private static final int LONGEST = 100;
+    private static final int MAX_OPERATION_LETTERS = 100;
 
     /**
      * Finds one or two moments in order: the violation of a promise, and the time before it. If all
@@ -70,7 +71,7 @@ public record Decisive(long atNanos, String words) {
         Decisive broke = new Decisive(last, brief(judged, finding, end));
         // The states of nodes prove what the nodes did wrong, but not a wrong answer to a client.
         boolean ofNodes = proof.stream().allMatch(evidence -> evidence.operation() < 0);
-        Optional<Decisive> before = ofNodes ? Optional.empty() : before(judged, last);
+        Optional<Decisive> before = ofNodes ? Optional.empty() : beforeFirstFault(judged, last);
         return before.or(() -> proof.stream()
                         .filter(evidence -> evidence.atNanos() < last)
                         .min(Comparator.comparingLong(Evidence::atNanos))
@@ -89,12 +90,12 @@ public record Decisive(long atNanos, String words) {
                 .in(judged);
     }
 
-    /** The end of the run is recorded, too, so that an object that appears later has an empty cell. */
+    /** The states at these moments. The end of the run is read, too, so that an object that appears later has an empty cell. */
     public static List<StatesAtMoment> states(Judged judged, List<Long> momentsNanos) {
         List<Long> times = Stream.concat(
                         momentsNanos.stream(), Stream.of(judged.run().simulatedNanos()))
                 .toList();
-        // A role or value that was reported before a gap may be long gone; the facts have no gaps.
+        // Recorded states have gaps. For a moment in a gap, use only the facts of the trace.
         Run run = judged.run();
         boolean watched =
                 momentsNanos.stream().allMatch(at -> run.states().covers(new Interval(at, at)));
@@ -123,7 +124,7 @@ public record Decisive(long atNanos, String words) {
             if (lost) {
                 return evidence.text();
             }
-            return operation.ok() && operation.text().length() <= LONGEST
+            return operation.ok() && operation.text().length() <= MAX_OPERATION_LETTERS
                     ? operation.text()
                     : operation.client().owner() + " " + CommandWords.of(operation.command());
         }
@@ -158,9 +159,9 @@ public record Decisive(long atNanos, String words) {
 
     private static List<Decisive> withoutViolation(Judged judged) {
         long end = judged.run().simulatedNanos();
-        return effective(judged, end)
+        return firstEffectiveFault(judged, end)
                 .map(fault -> Stream.concat(
-                                before(judged, end).stream(),
+                                beforeFirstFault(judged, end).stream(),
                                 Stream.of(new Decisive(
                                         Math.min(fault.untilNanos(), end) - 1,
                                         fault.untilNanos() < end
@@ -171,13 +172,13 @@ public record Decisive(long atNanos, String words) {
     }
 
     /** The moment just before the first fault with an effect. */
-    private static Optional<Decisive> before(Judged judged, long untilNanos) {
-        return effective(judged, untilNanos)
+    private static Optional<Decisive> beforeFirstFault(Judged judged, long untilNanos) {
+        return firstEffectiveFault(judged, untilNanos)
                 .filter(fault -> fault.atNanos() > 0)
                 .map(fault -> new Decisive(fault.atNanos() - 1, "before " + OverTime.name(fault)));
     }
 
-    private static Optional<FaultReport> effective(Judged judged, long untilNanos) {
+    private static Optional<FaultReport> firstEffectiveFault(Judged judged, long untilNanos) {
         return judged.run().faults().stream()
                 .filter(fault -> fault.hadEffect() && fault.atNanos() < untilNanos)
                 .findFirst();

@@ -7,7 +7,7 @@ import dev.anachron.picture.figure.Scale;
 import java.util.LongSummaryStatistics;
 import java.util.stream.LongStream;
 
-/** Lengths of time as the axis of a chart. */
+/** Chooses a linear or logarithmic axis with round ends for a chart of durations. */
 public final class Durations {
     private static final int[] ROUND = {1, 2, 5};
 

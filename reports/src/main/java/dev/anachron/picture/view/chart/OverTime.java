@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Common parts of all charts over true time: the axis and the windows of the faults. */
+/** Helpers for all charts whose x axis is the time of the run: the axis, the shaded bands of the faults, and the operations to mark as violations. */
 public final class OverTime {
     public static final int LONGEST_NAME = 100;
     public static final String VIOLATING = "example of a violation";
@@ -63,14 +63,14 @@ public final class OverTime {
                 .collect(Collectors.toSet());
     }
 
-    /** A band of the overview, with its caption as its title. */
+    /** One plot of the overview picture, with its caption as its title. */
     public static Figure band(
             String caption, Judged judged, Axis.Numbers x, Axis y, List<Series> series) {
         Figure.Heading heading = new Figure.Heading(caption, "", "", "");
         return new Figure(heading, x, y, series, bands(judged, x), List.of());
     }
 
-    /** A band as a picture of its own, which names the variant and its set-up. */
+    /** A plot of the overview as a picture of its own, which names the variant and its set-up. */
     public static Figure enlarged(
             Figure band, String title, Judged judged, List<Judged> variants, String notice) {
         String name = TitleWords.namedAmong(judged, variants).variant().name();
@@ -123,7 +123,7 @@ public final class OverTime {
     /** Many faults are labelled by type, so that they need few lanes. Faults of recorded histories keep their spelling. */
     private static List<Figure.Band> bands(Run run, Function<FaultReport, Stream<Interval>> times) {
         long end = endNanos(run);
-        boolean many = run.faults().stream().map(FaultReport::label).distinct().count()
+        boolean labelByType = run.faults().stream().map(FaultReport::label).distinct().count()
                 > LANES_AT_MOST - 1;
         List<FaultType> types =
                 run.faults().stream().map(FaultReport::type).distinct().toList();
@@ -133,7 +133,7 @@ public final class OverTime {
                     types.size() > LANES_AT_MOST && types.indexOf(fault.type()) >= LANES_AT_MOST - 1
                             ? "other faults"
                             : fault.type().noun();
-            String name = many || fault.label().length() > LONGEST_NAME ? type : fault.label();
+            String name = labelByType || fault.label().length() > LONGEST_NAME ? type : fault.label();
             String label = name.equals(fault.what()) ? name : Texts.capital(name);
             times.apply(fault)
                     .filter(time -> time.fromNanos() <= end)

@@ -6,10 +6,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Data that several charts of a variant share. The dossier keeps them, although they need more than
- * history and trace.
+ * Caches data that several charts of a variant need, by storing them in the variant's {@link Dossier}.
  *
- * @param owner the class that computes them, which alone identifies the question
+ * @param owner the class that computes them, which is the cache key
  */
 public record SharedData<T>(Class<?> owner, Supplier<T> computed) implements Dossier.Question<T> {
     /** The data, computed at the first call for this variant. */

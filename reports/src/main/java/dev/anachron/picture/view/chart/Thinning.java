@@ -13,26 +13,26 @@ public final class Thinning {
     private static final int COLUMNS = 400;
     private static final int ROWS = 160;
 
-    private static final int FEW = 60;
+    private static final int MAX_LARGE_DOTS = 60;
     private static final int STRETCHES = 36;
 
     private Thinning() {}
 
     /** Whether there are so few requests that all their dots can be large. */
     public static boolean areFew(List<Judged> variants) {
-        return variants.stream().allMatch(judged -> judged.operations().size() <= FEW);
+        return variants.stream().allMatch(judged -> judged.operations().size() <= MAX_LARGE_DOTS);
     }
 
-    /** The series in pieces, so that they take turns to lie on top along the axis, and none hides another. */
+    /** The series cut into stretches along the axis, with another series on top in each stretch, so that none hides another everywhere. */
     public static List<Series> interleaved(List<Series.Points> all, Axis x) {
         List<Series> pieces = new ArrayList<>();
         for (int turn = 0; turn < all.size(); turn++) {
-            int own = turn;
+            int topTurn = turn;
             for (int i = 0; i < all.size(); i++) {
                 Series.Points whole = all.get((turn + i) % all.size());
                 List<Series.Point> points = whole.points().stream()
                         .filter(point ->
-                                cell(x.fraction(point.at().x()), STRETCHES) % all.size() == own)
+                                cell(x.fraction(point.at().x()), STRETCHES) % all.size() == topTurn)
                         .toList();
                 pieces.addAll(Series.withMarks(
                         new Series.Points(whole.name(), whole.role(), whole.shape(), points)));

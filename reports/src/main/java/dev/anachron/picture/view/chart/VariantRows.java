@@ -25,7 +25,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * The rows of the table of requests that a chart shows. Rows are never merged, since every number must be one of the table.
+ * Turns the table of requests into the lanes of a chart, under a heading for each phase. If there are too many, some
+ * are dropped. They are never merged, so that every number is also in the table.
  *
  * @param asked the kind whose latency the scenario is about, or else reads
  * @param omitted what the table has more of, such as {@code phases}
@@ -91,32 +92,33 @@ public record VariantRows(
     }
 
     /**
-     * As many lines as fit. The time after the faults goes first, and variants go last.
+     * Drops lines until they fit these lanes: first the time after the faults, then kinds, phases, clients and
+     * variants.
      *
-     * @param length what the chart draws of a line; the phase and the clients of the longest stay
+     * @param length the length of a line's bar; the kind, phase and clients of the longest are kept
      */
-    public VariantRows fitted(int lanes, ToDoubleFunction<Line> length) {
+    public VariantRows fitted(int maxLanes, ToDoubleFunction<Line> length) {
         VariantRows rows = this;
         if (lines.stream()
                 .anyMatch(line ->
                         !line.block.equals(Phase.AFTER) && length.applyAsDouble(line) > 0)) {
-            rows = rows.cut(lanes, "phases", line -> !line.block.equals(Phase.AFTER));
+            rows = rows.cut(maxLanes, "phases", line -> !line.block.equals(Phase.AFTER));
         }
-        rows = rows.cut(lanes, "kinds of requests", line -> line.kind == asked);
-        if (rows.lanes().size() <= lanes) {
+        rows = rows.cut(maxLanes, "kinds of requests", line -> line.kind == asked);
+        if (rows.laneNames().size() <= maxLanes) {
             return rows;
         }
         Line longest = Collections.max(rows.lines, Comparator.comparingDouble(length));
-        rows = rows.cut(lanes, "kinds of requests", line -> line.kind == longest.kind)
-                .cut(lanes, "phases", line -> line.block.equals(longest.block))
-                .cut(lanes, "clients", line -> line.row.clients().equals(longest.row.clients()));
-        List<Line> first = rows.lines.stream().limit(lanes - 1L).toList();
-        return rows.cut(lanes, "variants", first::contains);
+        rows = rows.cut(maxLanes, "kinds of requests", line -> line.kind == longest.kind)
+                .cut(maxLanes, "phases", line -> line.block.equals(longest.block))
+                .cut(maxLanes, "clients", line -> line.row.clients().equals(longest.row.clients()));
+        List<Line> first = rows.lines.stream().limit(maxLanes - 1L).toList();
+        return rows.cut(maxLanes, "variants", first::contains);
     }
 
-    private VariantRows cut(int lanes, String what, Predicate<Line> stays) {
+    private VariantRows cut(int maxLanes, String what, Predicate<Line> stays) {
         List<Line> kept = only(stays).lines;
-        if (lanes().size() <= lanes || kept.isEmpty() || kept.size() == lines.size()) {
+        if (laneNames().size() <= maxLanes || kept.isEmpty() || kept.size() == lines.size()) {
             return this;
         }
         Stream<String> more = Stream.concat(omitted.stream(), Stream.of(what));
@@ -134,7 +136,7 @@ public record VariantRows(
     }
 
     /** The phases with a lane for their heading. */
-    private List<Phase> headed() {
+    private List<Phase> phasesWithHeading() {
         return lines.stream()
                 .map(Line::block)
                 .distinct()
@@ -143,16 +145,16 @@ public record VariantRows(
     }
 
     public int lane(Line line) {
-        return lines.indexOf(line) + headed().indexOf(line.block) + 1;
+        return lines.indexOf(line) + phasesWithHeading().indexOf(line.block) + 1;
     }
 
     private int headingLane(Phase phase) {
         return lane(only(line -> line.block.equals(phase)).lines.getFirst()) - 1;
     }
 
-    private List<String> lanes() {
+    private List<String> laneNames() {
         List<String> names = new ArrayList<>(lines.stream().map(Line::name).toList());
-        headed().forEach(phase -> names.add(headingLane(phase), table.heading(phase) + ":"));
+        phasesWithHeading().forEach(phase -> names.add(headingLane(phase), table.heading(phase) + ":"));
         return names;
     }
 
@@ -164,7 +166,7 @@ public record VariantRows(
     /** A chart with a lane for each line, and a rule above each phase. */
     public Figure figure(String title, String details, Axis.Numbers x, List<Series> marks) {
         List<Series> series = new ArrayList<>(marks);
-        for (Phase phase : headed()) {
+        for (Phase phase : phasesWithHeading()) {
             int lane = headingLane(phase);
             Series.Link rule =
                     new Series.Link(new Vertex(x.from(), lane), new Vertex(x.to(), lane));
@@ -175,7 +177,7 @@ public record VariantRows(
         return new Figure(
                 TitleWords.heading("", title, List.of(Texts.joined(" ", details, note())), ""),
                 x,
-                new Axis.Lanes("", lanes()),
+                new Axis.Lanes("", laneNames()),
                 series);
     }
 }

@@ -16,22 +16,19 @@ import java.util.function.IntToDoubleFunction;
  * @param endNanos the run's end
  */
 public record Windows(long lengthNanos, long endNanos) {
-    private static final int MOST = 60;
+    private static final int MAX_WINDOWS = 60;
 
-    /** At most {@value #MOST} windows, so that each is visible. */
+    /** At most {@value #MAX_WINDOWS} windows, so that each is visible. */
     public static Windows of(Run run) {
         long end = OverTime.endNanos(run);
-        return new Windows(TimeScale.roundNanos(1, length -> length * MOST >= end), end);
+        return new Windows(TimeScale.roundNanos(1, length -> length * MAX_WINDOWS >= end), end);
     }
 
     public int count() {
         return (int) Math.ceilDiv(endNanos, lengthNanos);
     }
 
-    /**
-     * The number of the window that contains a moment. The end of the run belongs to the last
-     * window.
-     */
+    /** The number of the window that contains a moment. The end of the run belongs to the last window. */
     public int at(long atNanos) {
         return (int) Math.min(count() - 1, atNanos / lengthNanos);
     }

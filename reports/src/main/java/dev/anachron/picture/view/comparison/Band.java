@@ -6,7 +6,7 @@ import dev.anachron.comparison.Row;
 import java.util.List;
 
 /**
- * A stripe across all panels: one row of the table, in the block of a phase.
+ * One row of the table as a horizontal stripe of a {@link DotPlot}, in the block of a phase.
  *
  * @param phase the block's phase, since the only row of a control is repeated in the block of each fault
  * @param names one for each column of {@link Names}

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * band for all clients of a variant, whose dots leave no room for their numbers.
  */
 public final class DotPlot {
-    private static final double SMALL_LETTERS = 12;
-    private static final double LARGE_LETTERS = 18;
+    private static final double MIN_FONT_SIZE = 12;
+    private static final double MAX_FONT_SIZE = 18;
 
     /** On a phone, the names must leave room for a panel. */
     private static final double WIDEST_NAMES = 230;
@@ -38,28 +38,28 @@ public final class DotPlot {
     private static final double NARROWEST_PANEL = 76;
 
     /** A few bands grow by at most this factor to fill their slide. */
-    private static final double STRETCH = 10;
+    private static final double MAX_STRETCH = 10;
 
     private final ComparisonTable table;
     private final Frame frame;
     private final Notes notes;
-    private final TextStyle heading;
+    private final TextStyle headingStyle;
     private final Names names;
     private final List<RequestColumn> columns;
     private final List<List<Band>> parts;
 
     private DotPlot(
-            ComparisonTable table, List<RequestColumn> columns, Frame frame, double letters) {
+            ComparisonTable table, List<RequestColumn> columns, Frame frame, double fontSize) {
         this.table = table;
         this.columns = columns;
         this.frame = frame;
         notes = Notes.of(table);
-        heading = TextStyle.plain(letters, true);
+        headingStyle = TextStyle.plain(fontSize, true);
         double room = Math.min(WIDEST_NAMES, Frame.ROOM - NARROWEST_PANEL * columns.size());
-        names = new Names(table, notes, TextStyle.plain(letters, false), room);
+        names = new Names(table, notes, TextStyle.plain(fontSize, false), room);
         List<Band> bands = names.bands(columns);
         double height = drawFrame(new Canvas(), bands, panels(bands), "").height();
-        parts = Parts.of(bands, part -> headings(part) + height(part) <= height);
+        parts = Parts.of(bands, part -> headingsHeight(part) + height(part) <= height);
     }
 
     /**
@@ -75,11 +75,11 @@ public final class DotPlot {
         }
         ComparisonTable table = tables.requests().distinct();
         Frame frame = new Frame(title, source);
-        DotPlot plot = new DotPlot(table, columns, frame, SMALL_LETTERS);
+        DotPlot plot = new DotPlot(table, columns, frame, MIN_FONT_SIZE);
         // The letters grow while that takes no further slide, and leaves the scales and names
         // whole.
-        for (double letters = SMALL_LETTERS + 1; letters <= LARGE_LETTERS; letters++) {
-            DotPlot larger = new DotPlot(table, columns, frame, letters);
+        for (double fontSize = MIN_FONT_SIZE + 1; fontSize <= MAX_FONT_SIZE; fontSize++) {
+            DotPlot larger = new DotPlot(table, columns, frame, fontSize);
             if (larger.parts.size() > plot.parts.size() || !larger.isRoomy()) {
                 break;
             }
@@ -88,7 +88,7 @@ public final class DotPlot {
         return IntStream.range(0, plot.parts.size()).mapToObj(plot::drawing).toList();
     }
 
-    /** A panel of stale reads says nothing if none was stale, unless the question is about them. */
+    /** The columns that get a panel. Those of staleness are left out if no read was stale, unless the question is about them. */
     static List<RequestColumn> columns(ResultTables tables) {
         boolean stale =
                 tables.requests().rows().stream().anyMatch(row -> row.stale().any());
@@ -107,22 +107,22 @@ public final class DotPlot {
         List<Row> rows = bands.stream().map(Band::row).toList();
         List<RequestColumn> shown =
                 columns.stream().filter(column -> column.hasCells(rows)).toList();
-        return Panel.of(columns, shown, table.rows(), Frame.MARGIN + names.width(), heading.size());
+        return Panel.of(columns, shown, table.rows(), Frame.MARGIN + names.width(), headingStyle.size());
     }
 
     private Drawing drawing(int index) {
         List<Band> part = parts.get(index);
         List<Panel> panels = panels(part);
-        String number = parts.size() == 1 ? "" : "Part " + (index + 1) + " of " + parts.size();
+        String partLabel = parts.size() == 1 ? "" : "Part " + (index + 1) + " of " + parts.size();
         Canvas canvas = new Canvas();
-        Box room = drawFrame(canvas, part, panels, number);
+        Box room = drawFrame(canvas, part, panels, partLabel);
         double stretch =
-                Math.max(1, Math.min(STRETCH, (room.height() - headings(part)) / height(part)));
+                Math.max(1, Math.min(MAX_STRETCH, (room.height() - headingsHeight(part)) / height(part)));
         double y = room.y();
         for (List<Band> block : Grouping.by(part.stream(), Band::phase).values()) {
-            y += headings(block);
+            y += headingsHeight(block);
             canvas.text(
-                    heading, Frame.MARGIN, y - 5, table.heading(block.getFirst().phase()));
+                    headingStyle, Frame.MARGIN, y - 5, table.heading(block.getFirst().phase()));
             y = drawBlock(canvas, block, panels, y, stretch);
         }
         for (Panel panel : panels) {
@@ -133,27 +133,27 @@ public final class DotPlot {
                 Frame.WIDTH,
                 Frame.HEIGHT,
                 frame.title(),
-                description(part, panels, number));
+                description(part, panels, partLabel));
     }
 
     /** Writes all that surrounds these bands, and returns their room. */
-    private Box drawFrame(Canvas canvas, List<Band> bands, List<Panel> panels, String number) {
+    private Box drawFrame(Canvas canvas, List<Band> bands, List<Panel> panels, String partLabel) {
         double title = frame.drawTitle(canvas);
         double top = names.drawHeadings(canvas, title);
         double width = panels.getFirst().width();
-        double longestWord = heading.widest(panels.stream()
+        double longestWord = headingStyle.widest(panels.stream()
                 .flatMap(panel -> Stream.of(panel.column().heading(table).split(" ", -1))));
         TextStyle look = TextStyle.plain(
-                Math.floor(heading.size() * Math.min(1, width / longestWord)), true);
+                Math.floor(headingStyle.size() * Math.min(1, width / longestWord)), true);
         // Headings wrap early, so that neighbours do not read as one.
         double line =
-                Math.max(width - Panel.GAP / 2, longestWord * look.size() / heading.size() + 0.01);
+                Math.max(width - Panel.GAP / 2, longestWord * look.size() / headingStyle.size() + 0.01);
         for (Panel panel : panels) {
             String words = panel.column().heading(table);
             top = Math.max(top, Frame.write(canvas, words, look, panel.left(), title, line));
         }
         double footer =
-                frame.drawFooter(canvas, notes.harm(bands), notes.reading(bands, panels), number);
+                frame.drawFooter(canvas, notes.harm(bands), notes.reading(bands, panels), partLabel);
         return new Box(Frame.MARGIN, top + 2, Frame.ROOM, footer - Panel.AXIS - top - 2);
     }
 
@@ -181,20 +181,20 @@ public final class DotPlot {
     }
 
     /** A page has the table beside the plot, so the description does not repeat its numbers. */
-    private String description(List<Band> part, List<Panel> panels, String number) {
+    private String description(List<Band> part, List<Panel> panels, String partLabel) {
         return Texts.joined(
                 " ",
                 panels.stream()
                         .map(panel -> panel.column().heading(table))
                         .collect(Collectors.joining(
                                 ", ", "Dot plot of the table of requests: ", ".")),
-                number.isEmpty() ? "" : number + ".",
+                partLabel.isEmpty() ? "" : partLabel + ".",
                 notes.reading(part, panels),
                 notes.harm(part));
     }
 
-    private double headings(List<Band> bands) {
-        return (heading.size() + 9)
+    private double headingsHeight(List<Band> bands) {
+        return (headingStyle.size() + 9)
                 * bands.stream()
                         .map(Band::phase)
                         .filter(phase -> !phase.equals(Phase.ALL))

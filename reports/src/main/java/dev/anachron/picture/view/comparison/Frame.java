@@ -6,13 +6,13 @@ import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.TextStyle;
 
-/** Writes the title and the footer of a slide. */
+/** The size of a slide of a {@link DotPlot}. It also writes the slide's title and footer. */
 record Frame(String title, String source) {
     static final double WIDTH = 960;
     static final double HEIGHT = 540;
     static final double MARGIN = 14;
     static final double ROOM = WIDTH - 2 * MARGIN;
-    private static final double PART = 120;
+    private static final double PART_LABEL_WIDTH = 120;
     private static final TextStyle SMALL = TextStyle.muted(11);
     private static final TextStyle HARM = TextStyle.of(11, true, Role.VIOLATION);
 
@@ -33,9 +33,9 @@ record Frame(String title, String source) {
     }
 
     private double footer(Canvas canvas, String harm, String reading, double top) {
-        double y = write(canvas, harm, HARM, MARGIN, top, ROOM - PART);
-        y = write(canvas, reading, SMALL, MARGIN, y, ROOM - PART);
-        return write(canvas, source, SMALL, MARGIN, y, ROOM - PART);
+        double y = write(canvas, harm, HARM, MARGIN, top, ROOM - PART_LABEL_WIDTH);
+        y = write(canvas, reading, SMALL, MARGIN, y, ROOM - PART_LABEL_WIDTH);
+        return write(canvas, source, SMALL, MARGIN, y, ROOM - PART_LABEL_WIDTH);
     }
 
     /** Writes as many lines as the words need, and returns where they end. */

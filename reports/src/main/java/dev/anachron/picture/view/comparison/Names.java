@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The columns left of the panels: the varied values, the variant and the clients. So variants with the same values are neighbours. */
+/** Lays out and draws the names left of a dot plot's panels (varied values, variant and clients), and makes the {@link Band} for each row. */
 final class Names {
     private static final double GAP = 10;
 

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Draws one column of the table: a dot for each number, with the table's text beside it.
+ * Draws one column of the table in a {@link DotPlot}: a dot for each number, with the table's text beside it.
  *
  * @param letters the size of the numbers, which the dots follow
  * @param spare the room right of the scale; 0 if each number finds room on one side of its dot
@@ -76,7 +76,7 @@ record Panel(
                     new Panel(column, ruler, from + panels.size() * step, step - GAP, letters, 0);
             double widest = numbers.stream().mapToDouble(Printed::width).max().orElse(0);
             panels.add(
-                    numbers.stream().allMatch(number -> whole.start(number) >= whole.left)
+                    numbers.stream().allMatch(number -> whole.textX(number) >= whole.left)
                             ? whole
                             : new Panel(column, ruler, whole.left, whole.width, letters, widest));
         }
@@ -86,8 +86,8 @@ record Panel(
     /** A number, and the width of its text. */
     private record Printed(double value, double width) {}
 
-    /** A text begins right of its dot if it ends within the panel, and otherwise ends left of it. */
-    private double start(Printed number) {
+    /** The x at which a number's text begins: right of its dot if it fits the panel there, and otherwise left of it. */
+    private double textX(Printed number) {
         double right = x(number.value) + DOT * letters;
         return spare > 0 || right + number.width <= left + width
                 ? right
@@ -120,7 +120,7 @@ record Panel(
         double length = look.width(text);
         double start = left + width - INSET - length;
         if (amount.exists()) {
-            start = start(new Printed(amount.value(), length));
+            start = textX(new Printed(amount.value(), length));
             canvas.add(
                     dot(new Style.Paint(colour, Pen.FULL), x(amount.value()), y, amount.atLeast()));
         }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Divides bands among slides: by phase, and then by groups. The time of the fault comes first. */
+/** Divides the bands of a dot plot among slides: by phase, and within a long phase by their first name. Phases during a fault come first. */
 final class Parts {
     private Parts() {}
 

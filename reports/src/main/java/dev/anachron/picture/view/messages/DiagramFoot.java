@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The footnotes and the legend below the diagrams of a {@link DiagramRow}. */
+/** Collects, numbers and writes the footnotes and the legend below the diagrams of a {@link DiagramRow}. */
 public final class DiagramFoot {
     private static final TextStyle FOOTNOTE = TextStyle.plain(15, false);
     private static final TextStyle LEGEND = TextStyle.muted(13);
@@ -33,28 +33,28 @@ public final class DiagramFoot {
         this.pictures = pictures;
         this.numbered = numbered;
         this.moreFaults = moreFaults;
-        List<String> said = new ArrayList<>();
+        List<String> sentences = new ArrayList<>();
         for (DiagramPicture picture : pictures) {
             footnotes.add(new ArrayList<>());
             notes.add(new TreeMap<>());
-            for (List<Reason> same : picture.reasons) {
-                String sentence = LaneNotes.sentence(same);
+            for (List<Reason> sameReasons : picture.reasons) {
+                String sentence = LaneNotes.sentence(sameReasons);
                 if (pictures.size() > 1
                         && pictures.stream()
-                                .allMatch(diagramPicture -> waits(diagramPicture, same))) {
+                                .allMatch(diagramPicture -> hasSameWait(diagramPicture, sameReasons))) {
                     continue; // a wait that all diagrams share explains no difference
-                } else if (!said.contains(sentence)) {
-                    said.add(sentence);
-                    footnotes.getLast().add((numbered ? "(" + said.size() + ") " : "") + sentence);
+                } else if (!sentences.contains(sentence)) {
+                    sentences.add(sentence);
+                    footnotes.getLast().add((numbered ? "(" + sentences.size() + ") " : "") + sentence);
                 }
-                notes.getLast().put(said.indexOf(sentence) + 1, same);
+                notes.getLast().put(sentences.indexOf(sentence) + 1, sameReasons);
             }
         }
     }
 
-    private static boolean waits(DiagramPicture picture, List<Reason> like) {
+    private static boolean hasSameWait(DiagramPicture picture, List<Reason> like) {
         return picture.reasons.stream()
-                .map(same -> same.getFirst())
+                .map(sameReasons -> sameReasons.getFirst())
                 .anyMatch(reason -> reason.kind() == Reason.Kind.WAITS
                         && reason.why().equals(like.getFirst().why()));
     }
@@ -69,9 +69,9 @@ public final class DiagramFoot {
         return numbered ? notes.get(index) : Map.of();
     }
 
-    /** Writes footnotes and legend, and returns their lower end. A step has a moment for each diagram; the whole picture has none. */
-    public double write(Canvas canvas, double width, double top, List<Long> step) {
-        Canvas sheet = step.isEmpty() ? canvas : new Canvas(); // a footnote tells how it ends
+    /** Writes footnotes and legend, and returns their lower end. For a step of a reveal, the list has each diagram's last moment; otherwise it is empty. */
+    public double write(Canvas canvas, double width, double top, List<Long> stepNanos) {
+        Canvas sheet = stepNanos.isEmpty() ? canvas : new Canvas(); // footnotes would spoil a reveal
         double column = (width + DiagramRow.GAP) / pictures.size();
         double bottom = top;
         for (int i = 0; numbered && i < pictures.size(); i++) {
@@ -81,15 +81,15 @@ public final class DiagramFoot {
             }
             bottom = Math.max(bottom, y);
         }
-        return canvas.paragraph(LEGEND, 0, bottom, width, numbered ? legend(step) : "");
+        return canvas.paragraph(LEGEND, 0, bottom, width, numbered ? legend(stepNanos) : "");
     }
 
     /** Explains the signs that the diagrams use up to a step, which must give nothing away. */
-    public String legend(List<Long> step) {
+    public String legend(List<Long> stepNanos) {
         List<LaneState> states = new ArrayList<>();
         List<Arrow.Fate> fates = new ArrayList<>();
         for (int i = 0; i < pictures.size(); i++) {
-            long now = step.isEmpty() ? SimTime.NEVER : step.get(i);
+            long now = stepNanos.isEmpty() ? SimTime.NEVER : stepNanos.get(i);
             DiagramPicture picture = pictures.get(i);
             picture.states
                     .values()
@@ -124,7 +124,7 @@ public final class DiagramFoot {
                         : "")
                 + (fates.contains(Arrow.Fate.LOST) ? " × lost." : "")
                 + (fates.contains(Arrow.Fate.UNDER_WAY) ? " " + UNDER_WAY : "")
-                + (step.isEmpty() ? " " + leftOut() : "");
+                + (stepNanos.isEmpty() ? " " + leftOut() : "");
     }
 
     private String leftOut() {

@@ -22,14 +22,17 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The places of a diagram's lanes, moments and arrows, in one size. */
+/**
+ * Computes the coordinates of a space-time diagram in one size: the y of each lane, the x of each moment, and the line
+ * of each arrow. The x axis is not to scale: moments are spaced so that texts and arrows have room.
+ */
 final class DiagramGrid {
     static final double HALF_BAR = 10;
     static final TextStyle SMALL = TextStyle.plain(13, false);
     static final TextStyle REQUEST = TextStyle.plain(14, true);
     static final TextStyle LANE = TextStyle.plain(15, true);
 
-    private static final double LONGEST_STATE = 190;
+    private static final double MAX_STATE_WIDTH = 190;
 
     final LaneOrder lanes;
     final double left;
@@ -111,7 +114,7 @@ final class DiagramGrid {
         for (NodeId lane : diagram.lanes()) {
             for (long nanos : picture.states(lane).keySet()) {
                 List<Double> widths = wordings(lane, nanos).stream()
-                        .map(text -> Math.min(LONGEST_STATE, SMALL.width(text) + 10))
+                        .map(text -> Math.min(MAX_STATE_WIDTH, SMALL.width(text) + 10))
                         .toList();
                 long endNanos = untilNanos(lane, nanos);
                 order.separate(nanos, endNanos, widths.isEmpty() ? 0 : widths.getFirst(), WISHED);
@@ -123,17 +126,18 @@ final class DiagramGrid {
                 .flatMap(fault -> Stream.of(fault.atNanos(), fault.untilNanos()))
                 .filter(time::contains)
                 .forEach(order::add);
+        // The labels need a first placement to find the freer side of their arrows.
         order.place(left, width);
         diagram.exchanges()
                 .forEach(exchange -> picture.words.labels(exchange).forEach(this::leaveRoom));
         order.place(left, width);
     }
 
-    /** A label wishes for room on the freer side of its arrow, in the row next to the one who is asked. */
+    /** Asks for room for an arrow's label on the arrow's freer side, in the row next to the party that receives the request or sends the reply. */
     private void leaveRoom(Arrow arrow, String label) {
         boolean reply = diagram.isReply(arrow);
-        double asked = lanes.row(reply ? arrow.from() : arrow.to());
-        double row = asked + Math.signum(lanes.row(reply ? arrow.to() : arrow.from()) - asked) / 2;
+        double askedRow = lanes.row(reply ? arrow.from() : arrow.to());
+        double row = askedRow + Math.signum(lanes.row(reply ? arrow.to() : arrow.from()) - askedRow) / 2;
         long beforeNanos = picture.time.fromNanos();
         long afterNanos = picture.time.toNanos();
         for (Arrow other : diagram.arrows()) {
@@ -178,11 +182,11 @@ final class DiagramGrid {
                 && arrow.end() instanceof Dropped lost
                 && lost.disturbance().fault() == cut.number()
                 && lanes.isBelowCut(arrow.from()) != lanes.isBelowCut(arrow.to());
-        double run = 12 + 8 * Math.abs(lanes.row(arrow.to()) - lanes.row(arrow.from()));
+        double minRun = 12 + 8 * Math.abs(lanes.row(arrow.to()) - lanes.row(arrow.from()));
         return new Segment(
                 x,
                 fromY,
-                Math.max(x, Math.min(width - 6, Math.max(x + run, x(arrow.endNanos())))),
+                Math.max(x, Math.min(width - 6, Math.max(x + minRun, x(arrow.endNanos())))),
                 atCut ? cutY() : toY - down * 8);
     }
 }

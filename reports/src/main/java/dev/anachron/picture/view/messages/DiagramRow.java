@@ -18,13 +18,13 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Lays out one diagram, or two side by side. They share rows, colours, a foot and the size of their type. */
+/** Lays out one space-time diagram, or two side by side with the same lane positions, colours and footnotes, and finds the largest type that fits. */
 public final class DiagramRow {
     public static final double GAP = 36;
 
     private static final int LARGEST_POINTS = 18;
     private static final int FAULTS_AT_MOST = 3;
-    private static final double LEAST_STEP = 44;
+    private static final double MIN_LANE_DISTANCE = 44;
 
     /** The room for texts above the first lane, and for texts and times below the last. */
     private static final double ABOVE = 26;
@@ -91,7 +91,7 @@ public final class DiagramRow {
 
     /** The height that the row needs before its type grows. */
     public double leastHeight() {
-        return above() + LEAST_STEP * halves.getFirst().lanes().lastRow() + below();
+        return above() + MIN_LANE_DISTANCE * halves.getFirst().lanes().lastRow() + below();
     }
 
     /**
@@ -99,21 +99,22 @@ public final class DiagramRow {
      *
      * @param points the points that one unit has on a slide, where type grows by whole points
      */
-    public double scale(Box each, double points) {
+    public double scale(Box halfBox, double points) {
         boolean crowded =
                 halves.stream().anyMatch(half -> half.picture().diagram.isCrowded());
         double perPoint = 1 / (DiagramGrid.SMALL.size() * points);
         List<Double> fitting = IntStream.rangeClosed(1, LARGEST_POINTS)
                 .mapToObj(size -> size * perPoint)
-                .filter(factor -> !crowded && factor > 1 && leastHeight() * factor <= each.height())
+                .filter(factor -> !crowded && factor > 1 && leastHeight() * factor <= halfBox.height())
                 .toList();
-        List<Flaws> plain = fitting.isEmpty() ? List.of() : flaws(each, 1);
+        List<Flaws> unscaledFlaws = fitting.isEmpty() ? List.of() : flaws(halfBox, 1);
         double best = 1;
+        // A binary search that tries the largest factor first.
         for (int low = 0, high = fitting.size() - 1; low <= high; ) {
             int tried = best == 1 && high == fitting.size() - 1 ? high : (low + high) / 2;
-            List<Flaws> grown = flaws(each, fitting.get(tried));
-            if (IntStream.range(0, plain.size())
-                    .allMatch(i -> grown.get(i).isAsGood(plain.get(i)))) {
+            List<Flaws> grown = flaws(halfBox, fitting.get(tried));
+            if (IntStream.range(0, unscaledFlaws.size())
+                    .allMatch(i -> grown.get(i).isAsGood(unscaledFlaws.get(i)))) {
                 best = fitting.get(tried);
                 low = tried + 1;
             } else {
@@ -123,15 +124,15 @@ public final class DiagramRow {
         return best;
     }
 
-    private List<Flaws> flaws(Box each, double scale) {
+    private List<Flaws> flaws(Box halfBox, double scale) {
         return halves.stream()
-                .map(half -> sheet(half, each, scale, SimTime.NEVER).flaws())
+                .map(half -> sheet(half, halfBox, scale, SimTime.NEVER).flaws())
                 .toList();
     }
 
-    private DiagramSheet sheet(Half half, Box each, double scale, long untilNanos) {
-        double height = each.height() / scale;
-        Box lanes = new Box(0, above(), each.width() / scale, height - above() - below());
+    private DiagramSheet sheet(Half half, Box halfBox, double scale, long untilNanos) {
+        double height = halfBox.height() / scale;
+        Box lanes = new Box(0, above(), halfBox.width() / scale, height - above() - below());
         return new DiagramSheet(half, lanes, height, untilNanos);
     }
 

@@ -9,19 +9,19 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Places moments from left to right. They keep their order, but get the room that arrows and texts need instead of their distances. */
+/** Assigns an x to each moment of a diagram. Moments keep their order, but are spaced by the room that arrows and texts need, not by time. */
 final class EventOrder {
     private static final double STEP = 6;
     private static final double AFTER_PAUSE = 16;
     private static final long PAUSE_NANOS = SimTime.millis(20);
 
-    /** The shares of the wishes that are tried, until all fit. Only arrows take more than they need. */
-    private static final List<Double> SHARES = List.of(2.5, 1.8, 1.3, 1.0, 0.85, 0.7, 0.45, 0.2);
+    /** The factors for the gaps, tried in turn until the diagram fits its width. */
+    private static final List<Double> GAP_FACTORS = List.of(2.5, 1.8, 1.3, 1.0, 0.85, 0.7, 0.45, 0.2);
 
     private final NavigableMap<Long, List<Gap>> gaps = new TreeMap<>();
     private final NavigableMap<Long, Double> places = new TreeMap<>();
 
-    /** How a distance follows the room that there is. */
+    /** How a gap follows the factor: {@code NEEDED} is fixed, {@code WISHED} only shrinks, and {@code FLIGHT}, for an arrow, only grows. */
     enum Kind {
         NEEDED,
         WISHED,
@@ -44,9 +44,9 @@ final class EventOrder {
     }
 
     void place(double left, double right) {
-        for (double share : SHARES) {
+        for (double share : GAP_FACTORS) {
             places.clear();
-            gaps.forEach((nanos, own) -> places.put(nanos, least(nanos, own, share)));
+            gaps.forEach((nanos, gapsBefore) -> places.put(nanos, leastX(nanos, gapsBefore, share)));
             if (places.lastEntry().getValue() <= right - left) {
                 break;
             }
@@ -55,12 +55,12 @@ final class EventOrder {
         places.replaceAll((nanos, place) -> left + scale * place);
     }
 
-    private double least(long nanos, List<Gap> own, double share) {
+    private double leastX(long nanos, List<Gap> gapsBefore, double share) {
         Map.Entry<Long, Double> before = places.lastEntry();
         boolean pause = before != null && nanos - before.getKey() > PAUSE_NANOS;
         double step = (pause ? AFTER_PAUSE : STEP) * Math.max(1, share);
         double place = before == null ? 0 : before.getValue() + step;
-        for (Gap gap : own) {
+        for (Gap gap : gapsBefore) {
             double factor = gap.kind == Kind.WISHED ? Math.min(1, share) : Math.max(1, share);
             place = Math.max(
                     place, x(gap.sinceNanos) + gap.width * (gap.kind == Kind.NEEDED ? 1 : factor));

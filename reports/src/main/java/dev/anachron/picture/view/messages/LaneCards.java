@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What lanes show of the nodes' cards: the fields that the author named, duties, members that differ, and a leader's lease. */
+/** Words what a lane shows of the fields that its node reports (its "card"): those that the author named, duties, differing members, and a lease. */
 final class LaneCards {
     private final MessageDiagram diagram;
     private final Interval time;
@@ -56,20 +56,20 @@ final class LaneCards {
         List<Phrase> phrases = new ArrayList<>();
         for (States.Change field : cards.at(lane, nanos)) {
             String label = diagram.fields().get(field.field());
-            long since = field.atNanos();
+            long changedNanos = field.atNanos();
             if (label == null) {
                 if (field.meaning().kind().isDuty() && field.value() != null) {
                     phrases.add(Phrase.of(field.text(), field.field(), field.field(), ""));
                 }
             } else if (field.value() != null) {
-                String word = label.length() > 6 && !label.contains(" ")
+                String abbreviation = label.length() > 6 && !label.contains(" ")
                         ? label.substring(0, label.offsetByCodePoints(0, 4)) + "."
                         : label;
-                phrases.add(Phrase.of(label, label, label, word)
+                phrases.add(Phrase.of(label, label, label, abbreviation)
                         .map(form -> (form + " " + field.value()).strip()));
-            } else if (time.contains(since)
-                    && !explained.contains(since)
-                    && diagram.judged().dossier().timeline().stop(lane, since) == null) {
+            } else if (time.contains(changedNanos)
+                    && !explained.contains(changedNanos)
+                    && diagram.judged().dossier().timeline().stop(lane, changedNanos) == null) {
                 phrases.add(Phrase.of(field.field() + ": none", ""));
             }
         }

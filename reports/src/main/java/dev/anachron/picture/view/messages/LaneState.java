@@ -10,12 +10,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a lane from one moment on.
+ * What the bar of a node or client in a space-time diagram shows from one moment on. It words what changed since the
+ * state before.
  *
  * @param role the protocol's word; empty if it tells nothing
  * @param reign such as {@code term 2}; empty unless the diagram is about an election
  * @param detail an entry that is not applied yet, a hint, the holder of a lock, an outcome, or the terms in its log
- * @param fields from the node's card
+ * @param fields the fields that the node reports
  */
 public record LaneState(
         NodeStatus status,
@@ -25,7 +26,7 @@ public record LaneState(
         List<Phrase> detail,
         List<Phrase> fields,
         Source source) {
-    /** How a new value came, or an entry went. Most bars are too short for words about a missing arrow, so the legend has them. */
+    /** How a new value came, or an entry went. If no drawn arrow explains it, the bar has a * that the legend explains. */
     public enum Source {
         DRAWN(""),
         LOG(" applied"),
@@ -85,15 +86,15 @@ public record LaneState(
     public List<String> wordings(@Nullable LaneState before) {
         LaneState old = before == null ? bare(NodeStatus.RUNS, "", "") : before;
         return Stream.of(
-                        status.isStopped() ? List.of(status.words()) : news(old),
-                        news(bare(status, role, reign)),
+                        status.isStopped() ? List.of(status.words()) : changesSince(old),
+                        changesSince(bare(status, role, reign)),
                         old.detail.isEmpty() ? List.<String>of() : List.of("no longer pending"))
                 .filter(texts -> !texts.isEmpty())
                 .findFirst()
                 .orElse(List.of());
     }
 
-    private List<String> news(LaneState old) {
+    private List<String> changesSince(LaneState old) {
         List<Phrase> rest = Stream.concat(detail.stream(), fields.stream())
                 .filter(phrase -> !old.detail.contains(phrase) && !old.fields.contains(phrase))
                 .toList();
@@ -108,7 +109,7 @@ public record LaneState(
                 .toList();
     }
 
-    /** A role gives way to values, since the frame of a bar tells who leads. */
+    /** The words for a change of role. Their short forms leave room for values, since the frame of a bar already shows who leads. */
     private Phrase newRole(LaneState old) {
         if (status == NodeStatus.OUTVOTED) {
             return status == old.status

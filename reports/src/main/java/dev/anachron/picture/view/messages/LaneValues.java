@@ -26,9 +26,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The values that the lanes of a diagram show: those that a drawn request or sender had, or that make a request wrong. */
+/**
+ * Chooses and labels the values that the lanes of a diagram show: those that a drawn request or sender had, or that
+ * show why a request was wrong. All other values appear as {@link #OTHERS}.
+ */
 final class LaneValues {
-    private static final int KEYS = 2;
+    private static final int MAX_KEYS = 2;
     private static final int LETTERS = 22;
     private static final int FEW_LETTERS = 16;
 
@@ -41,7 +44,7 @@ final class LaneValues {
     private final ClusterTimeline timeline;
     private final List<String> keys;
     private final List<HeldSpans> held;
-    private final Set<String> relevant = new TreeSet<>();
+    private final Set<String> shownValues = new TreeSet<>();
 
     LaneValues(MessageDiagram diagram, Interval time) {
         this.time = time;
@@ -51,7 +54,7 @@ final class LaneValues {
                 .filter(command -> !command.locks() && !(command instanceof Command.Transaction))
                 .map(Command::key)
                 .distinct()
-                .limit(KEYS)
+                .limit(MAX_KEYS)
                 .sorted()
                 .toList();
         Judged judged = diagram.judged();
@@ -73,8 +76,8 @@ final class LaneValues {
                         .filter(requests::contains)
                         .toList();
         stale.forEach(read -> showValuesAt(read.invokedNanos()));
-        relevant.removeAll(backlog(judged.run().history()));
-        requests.forEach(request -> relevant.add(whole(request)));
+        shownValues.removeAll(backlog(judged.run().history()));
+        requests.forEach(request -> shownValues.add(keyAndValue(request)));
         // Without the write that it missed, only the newer values show why a read is stale.
         stale.stream()
                 .filter(read -> requests.stream()
@@ -97,45 +100,45 @@ final class LaneValues {
         Set<Integer> overlapping = Overlaps.among(writes);
         Set<String> coming = held.stream()
                 .flatMap(spans -> spans.values().tailMap(time.fromNanos(), false).keySet().stream()
-                        .map(nanos -> whole(spans, nanos)))
+                        .map(nanos -> keyAndValue(spans, nanos)))
                 .collect(Collectors.toCollection(TreeSet::new));
         return writes.stream()
                 .filter(write -> overlapping.contains(write.id()))
-                .map(LaneValues::whole)
+                .map(LaneValues::keyAndValue)
                 .filter(coming::contains)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static String whole(Operation request) {
+    private static String keyAndValue(Operation request) {
         Value value =
                 request.command() instanceof Command.Write write ? write.value() : request.value();
         return ValueColours.text(request.command().key(), value);
     }
 
-    /** A write is beaten by the value that replaces it, or by one that stays. */
+    /** Shows the values that beat a lost write: those that replaced it, and those that the nodes have in the end. */
     private void showWinners(Operation lost) {
         showValuesAt(time.toNanos());
         for (HeldSpans spans : held) {
             spans.values().keySet().stream()
-                    .filter(nanos -> whole(spans, nanos - 1).equals(whole(lost)))
-                    .forEach(nanos -> relevant.add(whole(spans, nanos)));
+                    .filter(nanos -> keyAndValue(spans, nanos - 1).equals(keyAndValue(lost)))
+                    .forEach(nanos -> shownValues.add(keyAndValue(spans, nanos)));
         }
     }
 
     private void showValuesAt(long nanos) {
-        held.forEach(spans -> relevant.add(whole(spans, nanos)));
+        held.forEach(spans -> shownValues.add(keyAndValue(spans, nanos)));
     }
 
     /** The values that this node had at that moment are shown wherever they occur. */
     void showValuesAt(NodeId node, long nanos) {
-        of(node).forEach(spans -> relevant.add(whole(spans, nanos)));
+        of(node).forEach(spans -> shownValues.add(keyAndValue(spans, nanos)));
     }
 
     Stream<HeldSpans> of(NodeId lane) {
         return held.stream().filter(spans -> spans.node().equals(lane));
     }
 
-    private static String whole(HeldSpans object, long nanos) {
+    private static String keyAndValue(HeldSpans object, long nanos) {
         Map.Entry<Long, String> step = object.values().floorEntry(nanos);
         return step == null || step.getValue().isEmpty()
                 ? ""
@@ -147,18 +150,18 @@ final class LaneValues {
         List<Shown> shown = new ArrayList<>();
         boolean others = false;
         for (HeldSpans spans : of(lane).filter(any -> any.hint() == hints).toList()) {
-            String whole = whole(spans, nanos);
+            String whole = keyAndValue(spans, nanos);
             if (whole.isEmpty()) {
-                boolean had = !whole(spans, time.fromNanos()).isEmpty()
+                boolean hadValue = !keyAndValue(spans, time.fromNanos()).isEmpty()
                         || spans.values().subMap(time.fromNanos(), nanos).keySet().stream()
-                                .map(at -> whole(spans, at))
+                                .map(at -> keyAndValue(spans, at))
                                 .anyMatch(old ->
-                                        !old.isEmpty() && (!hints || relevant.contains(old)));
+                                        !old.isEmpty() && (!hints || shownValues.contains(old)));
                 String gone = hints ? "hint gone" : "no " + spans.key();
-                if (had && !isStarting(spans, nanos)) {
+                if (hadValue && !isStarting(spans, nanos)) {
                     shown.add(new Shown(spans.key(), "", Phrase.of(gone)));
                 }
-            } else if (relevant.contains(whole)) {
+            } else if (shownValues.contains(whole)) {
                 Phrase label = label(whole).map(form -> hints ? "hint " + form : form);
                 shown.add(new Shown(spans.key(), whole, label));
             } else {
@@ -169,7 +172,7 @@ final class LaneValues {
         return shown;
     }
 
-    /** A node that has just restarted reports its value only after its first handler. */
+    /** Whether the node has just restarted, and so has not reported its value yet. */
     private boolean isStarting(HeldSpans object, long nanos) {
         Long next = object.values().higherKey(nanos);
         return next != null
@@ -179,10 +182,10 @@ final class LaneValues {
 
     /** A text such as {@code x=value}, shortened so that it differs from the other values. The only key may be left out. */
     Phrase label(String whole) {
-        int key = whole.indexOf('=') + 1;
-        String full = Shortening.among(relevant, whole, key + LETTERS);
-        String brief = Shortening.among(relevant, whole, key + FEW_LETTERS);
+        int valueStart = whole.indexOf('=') + 1;
+        String full = Shortening.among(shownValues, whole, valueStart + LETTERS);
+        String brief = Shortening.among(shownValues, whole, valueStart + FEW_LETTERS);
         boolean alone = keys.size() == 1 && brief.startsWith(keys.getFirst() + "=");
-        return Phrase.of(full, full, brief, alone ? brief.substring(key) : brief);
+        return Phrase.of(full, full, brief, alone ? brief.substring(valueStart) : brief);
     }
 }

@@ -14,20 +14,20 @@ import dev.anachron.report.messages.Arrow;
 import java.util.List;
 import java.util.Optional;
 
-/** A canvas that shows a diagram up to a moment. What comes later keeps its room, so that nothing moves between steps. */
+/** Draws a diagram only up to a moment, for one step of a gradual reveal. Later marks are hidden but keep their room, so nothing moves between steps. */
 final class StepCanvas {
     /** A request that has just begun needs this width to be seen. */
-    private static final double BEGUN = 8;
+    private static final double MIN_VISIBLE_WIDTH = 8;
 
     final Canvas canvas = new Canvas();
 
     private final long untilNanos;
-    private final double edge;
+    private final double visibleEdgeX;
 
     /** @param untilNanos {@link SimTime#NEVER} for the whole diagram, with its verdicts */
     StepCanvas(DiagramGrid grid, long untilNanos) {
         this.untilNanos = untilNanos;
-        this.edge = isWhole() ? grid.width : grid.x(untilNanos) + BEGUN;
+        this.visibleEdgeX = isWhole() ? grid.width : grid.x(untilNanos) + MIN_VISIBLE_WIDTH;
     }
 
     boolean isWhole() {
@@ -44,7 +44,7 @@ final class StepCanvas {
         return canvas;
     }
 
-    /** Texts that can move avoid a bar. */
+    /** Draws as much of a bar as this step shows, and keeps movable texts off all of it. */
     void bar(Paint paint, Box box, long fromNanos) {
         if (shows(fromNanos)) {
             canvas.box(paint, new Box(box.x(), box.y(), right(box) - box.x(), box.height()), "");
@@ -60,7 +60,7 @@ final class StepCanvas {
     }
 
     private double right(Box box) {
-        return isWhole() ? box.right() : Math.max(box.x(), Math.min(box.right(), edge));
+        return isWhole() ? box.right() : Math.max(box.x(), Math.min(box.right(), visibleEdgeX));
     }
 
     /** When an arrow's fate appears. A message is lost as it is sent, but the step that asks must not show that. */
@@ -71,9 +71,9 @@ final class StepCanvas {
     }
 
     /**
-     * Returns the tip of a message that is still under way in this step.
+     * Draws as much of an arrow as this step shows. Returns its tip if the message is still under way.
      *
-     * @param asksNanos when the request began that this message carries first; NEVER for other messages
+     * @param asksNanos the start of the request, if this is its first message; otherwise NEVER
      */
     Optional<Position> arrow(Arrow arrow, Segment line, Role colour, long asksNanos) {
         boolean arrived = arrow.fate() == Arrow.Fate.DELIVERED;
@@ -82,9 +82,9 @@ final class StepCanvas {
         canvas.keepFree(Box.around(List.of(line.at(0))).grown(3, 1.5));
         canvas.keepFree(arrived ? end.grown(3, 1.5) : end.grown(6, 6));
         canvas.keepFree(Box.around(line.head()));
-        // The class must see whom the open request asks.
-        boolean asks = shows(asksNanos);
-        if (shows(fateNanos(arrow)) || (asks && arrived)) {
+        // The audience must see which node the open request goes to.
+        boolean isOpeningMessage = shows(asksNanos);
+        if (shows(fateNanos(arrow)) || (isOpeningMessage && arrived)) {
             canvas.line(colour, arrived ? Pen.OUTLINE : Pen.DOTTED, line);
             if (arrived) {
                 canvas.head(new Paint(colour, Pen.FULL), line);
@@ -92,9 +92,9 @@ final class StepCanvas {
                 Paint paint = new Paint(colour, Pen.THICK);
                 canvas.add(Mark.Dots.cross(paint, 9, line.at(1)));
             }
-        } else if (asks || arrow.sentNanos() < untilNanos) {
-            double share = asks ? 1 : (edge - line.x()) / Math.max(1, line.endX() - line.x());
-            Position tip = line.at(Math.min(asks ? 1 : 0.8, share));
+        } else if (isOpeningMessage || arrow.sentNanos() < untilNanos) {
+            double share = isOpeningMessage ? 1 : (visibleEdgeX - line.x()) / Math.max(1, line.endX() - line.x());
+            Position tip = line.at(Math.min(isOpeningMessage ? 1 : 0.8, share));
             canvas.line(colour, Pen.OUTLINE, Segment.between(line.at(0), tip));
             return Optional.of(tip);
         }

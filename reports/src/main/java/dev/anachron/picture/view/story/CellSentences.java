@@ -35,7 +35,7 @@ import dev.anachron.spi.internal.TransactionStep.Waited;
 
 import java.util.List;
 
-/** The short texts of a diagram of transactions. */
+/** Words the steps of transactions and the dependencies between them, in a few words each, for the cells and arrows of a diagram of transactions. */
 final class CellSentences {
     private CellSentences() {}
 
@@ -48,7 +48,7 @@ final class CellSentences {
 
     static Cell of(TransactionClaim.OfTransaction claim) {
         return switch (claim) {
-            case TransactionStepClaim took -> statement(took);
+            case TransactionStepClaim stepClaim -> statement(stepClaim);
             case Retried retry -> new Cell("begins again", aborts(retry.aborts()), Role.FAINT);
             case GaveUp end -> new Cell("client gives up", aborts(end.aborts()), Role.VIOLATION);
             default -> {
@@ -69,8 +69,8 @@ final class CellSentences {
         return count > 1 ? "after " + count + " aborts" : "";
     }
 
-    private static Cell statement(TransactionStepClaim took) {
-        TransactionStep step = took.step();
+    private static Cell statement(TransactionStepClaim stepClaim) {
+        TransactionStep step = stepClaim.step();
         return switch (step) {
             case Executed done -> executed(done);
             case Snapshot snapshot ->
@@ -78,8 +78,8 @@ final class CellSentences {
                         "snapshot",
                         switch (snapshot.source()) {
                             case ORACLE -> "";
-                            case CLOCK -> stamped(snapshot.time(), took);
-                            case PARTICIPANT -> "of " + took.entry().node() + " alone";
+                            case CLOCK -> stamped(snapshot.time(), stepClaim);
+                            case PARTICIPANT -> "of " + stepClaim.entry().node() + " alone";
                         },
                         Role.FAINT);
             case Compared test ->
@@ -94,19 +94,19 @@ final class CellSentences {
             case Waited wait ->
                 new Cell(
                         "waits for " + wait.target(),
-                        (wait.held() ? "locked by " : "behind ") + others(took),
+                        (wait.held() ? "locked by " : "behind ") + others(stepClaim),
                         Role.INDETERMINATE);
             case Victim _ -> new Cell("aborted", "victim of the deadlock", Role.VIOLATION);
-            case Aborted abort -> new Cell("aborted", ground(abort, took), Role.VIOLATION);
+            case Aborted abort -> new Cell("aborted", ground(abort, stepClaim), Role.VIOLATION);
             default -> commit(step);
         };
     }
 
-    private static String ground(Aborted abort, TransactionStepClaim took) {
+    private static String ground(Aborted abort, TransactionStepClaim stepClaim) {
         return switch (abort.ground()) {
             case DEADLOCK -> "deadlock";
-            case CHANGED -> others(took) + " changed " + abort.key() + " first";
-            case DANGEROUS -> "missed a write of " + others(took);
+            case CHANGED -> others(stepClaim) + " changed " + abort.key() + " first";
+            case DANGEROUS -> "missed a write of " + others(stepClaim);
             case LOCKED -> "an object was locked";
             case TIME_OUT -> "timeout";
             case FORGOTTEN -> "a participant lost its part";
@@ -225,9 +225,9 @@ final class CellSentences {
                 2, actions.stream().map(action -> action.assignment().text()).toList());
     }
 
-    private static String others(TransactionStepClaim took) {
-        return took.others().isEmpty()
+    private static String others(TransactionStepClaim stepClaim) {
+        return stepClaim.others().isEmpty()
                 ? "another"
-                : Enumerations.first(3, took.others().stream().map(Named::name).toList());
+                : Enumerations.first(3, stepClaim.others().stream().map(Named::name).toList());
     }
 }

@@ -30,15 +30,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A small history as textbooks draw it: a lane per process, a labelled bar per operation, and its place in an order. */
+/** Draws a small history as textbooks do: a lane per process, a labelled bar per operation, and a number for its place in a serial order. */
 public final class HistoryDiagram {
     private static final TextStyle NAME = TextStyle.plain(16, true);
     private static final TextStyle LABEL = TextStyle.plain(15, false);
     private static final TextStyle LEGEND = TextStyle.muted(14);
     private static final TextStyle NUMBER = TextStyle.of(13, true, Role.PAPER);
-    private static final double LANE = 58;
+    private static final double LANE_HEIGHT = 58;
     private static final double GAP = 16;
-    private static final double BAR = 12;
+    private static final double BAR_HEIGHT = 12;
     private static final double LONGEST_LABEL = 240;
     private static final double LONGEST_NAME = 120;
 
@@ -109,7 +109,7 @@ public final class HistoryDiagram {
                 diagram.draw("diagram narrow", StoryDiagram.NARROW));
     }
 
-    /** An instant has a left and a right edge, so that operations that meet in it overlap. */
+    /** An operation's start as a sort key. Instant t begins at 2t and ends at 2t + 1, so operations that meet in it overlap. */
     private static long begin(Operation operation) {
         return 2 * operation.invokedNanos();
     }
@@ -128,9 +128,9 @@ public final class HistoryDiagram {
         return TextWidth.cut(words.apply(operation), LABEL, LONGEST_LABEL);
     }
 
-    private Drawing draw(String classes, double least) {
+    private Drawing draw(String classes, double minWidth) {
         double needed = distances.values().stream().reduce(1.0, Math::max);
-        double width = Math.max(least, left + needed + GAP);
+        double width = Math.max(minWidth, left + needed + GAP);
         ToDoubleFunction<Long> x = moment ->
                 left + distances.getOrDefault(moment, 0.0) * (width - left - GAP) / needed;
         Canvas canvas = new Canvas();
@@ -147,7 +147,7 @@ public final class HistoryDiagram {
                             : operation.isRead() ? Role.READ : Role.WRITE;
             double from = x.applyAsDouble(begin(operation));
             Box bar = new Box(
-                    from, y(row(operation)) - BAR / 2, x.applyAsDouble(end(operation)) - from, BAR);
+                    from, y(row(operation)) - BAR_HEIGHT / 2, x.applyAsDouble(end(operation)) - from, BAR_HEIGHT);
             canvas.box(new Style.Paint(role, Pen.FAINT), bar, text(operation));
             canvas.box(role, Pen.THIN, bar);
             canvas.text(LABEL, from + 2, bar.y() - 9, label(operation));
@@ -156,12 +156,12 @@ public final class HistoryDiagram {
             drawOrder(canvas, order, x);
         }
         List<String> legend = TextWidth.lines(legend(), LEGEND, width, 5);
-        double bottom = canvas.textLines(LEGEND, 0, LANE * rows.size(), VersionGrid.LINE, legend);
+        double bottom = canvas.textLines(LEGEND, 0, LANE_HEIGHT * rows.size(), VersionGrid.LINE, legend);
         String description = legend()
                 + operations.stream()
                         .map(operation -> " " + text(operation) + ".")
                         .collect(Collectors.joining());
-        return canvas.drawing(new Style.Classes(classes), width, bottom + BAR, "", description);
+        return canvas.drawing(new Style.Classes(classes), width, bottom + BAR_HEIGHT, "", description);
     }
 
     /** A linearization point lies after the calls of all earlier operations, and before the answers to all later ones. */
@@ -199,6 +199,6 @@ public final class HistoryDiagram {
     }
 
     private double y(Row row) {
-        return LANE * (rows.indexOf(row) + 1) - 22;
+        return LANE_HEIGHT * (rows.indexOf(row) + 1) - 22;
     }
 }

@@ -31,8 +31,8 @@ import java.util.Optional;
 
 /** Chooses the steps of a story at which a picture shows all nodes. */
 final class LogMoments {
-    private static final int AT_MOST = 4;
-    private static final int NOT_SHOWN = 9;
+    private static final int MAX_STEPS = 4;
+    private static final int RANK_NOT_SHOWN = 9;
 
     private LogMoments() {}
 
@@ -44,28 +44,28 @@ final class LogMoments {
             return List.of();
         }
         List<Claim> best = story.list().stream()
-                .filter(step -> rank(step, story) < NOT_SHOWN)
+                .filter(step -> rank(step, story) < RANK_NOT_SHOWN)
                 .sorted(Comparator.comparingInt(step -> rank(step, story)))
-                .limit(AT_MOST)
+                .limit(MAX_STEPS)
                 .toList();
         return story.list().stream().filter(best::contains).toList();
     }
 
-    /** The wrong step comes first, then the decisions around it, then how it began and ended. */
+    /** A step's rank, where lower ones are chosen first: the wrong step, then the decisions around it, then how it began and ended. */
     private static int rank(Claim step, Claims story) {
         return switch (step) {
             case Members _ -> 1;
             case Proposed _ -> story.has(SameBallot.class) ? 2 : 1;
             case Decision _, Reported _, ReplicationClaim.ElectedWithout _ -> 0;
-            case ReplicationClaim.Made _ -> story.has(Forgot.class) ? NOT_SHOWN : 2;
+            case ReplicationClaim.Made _ -> story.has(Forgot.class) ? RANK_NOT_SHOWN : 2;
             case ReplicationClaim.InPlace _ -> 3;
             case ReplicationClaim.Gone _ ->
-                story.first(ReplicationClaim.Gone.class).equals(Optional.of(step)) ? 3 : NOT_SHOWN;
+                story.first(ReplicationClaim.Gone.class).equals(Optional.of(step)) ? 3 : RANK_NOT_SHOWN;
             case Path.Messages _ ->
-                story.first(Path.Messages.class).equals(Optional.of(step)) ? 4 : NOT_SHOWN;
+                story.first(Path.Messages.class).equals(Optional.of(step)) ? 4 : RANK_NOT_SHOWN;
             case EventClaim.Stated stated ->
                 stated.noted().fact() instanceof Fact.Role ? roleRank(stated, story) : 2;
-            default -> NOT_SHOWN;
+            default -> RANK_NOT_SHOWN;
         };
     }
 
@@ -77,7 +77,7 @@ final class LogMoments {
                                         .from()
                                         .equals(role.noted().node()))
                 ? 5
-                : NOT_SHOWN;
+                : RANK_NOT_SHOWN;
     }
 
     /** The fact that a step is about. */

@@ -6,7 +6,7 @@ import dev.anachron.picture.model.TextStyle;
 import java.util.List;
 
 /**
- * All nodes at one step of a story.
+ * One panel of a {@link LogDiagram}: a row for each node, at one step of a story.
  *
  * @param faults the faults since the step before, the most important first
  * @param columns the headings of the columns

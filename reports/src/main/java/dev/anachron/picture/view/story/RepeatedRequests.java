@@ -11,7 +11,7 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 
-/** Tells of a change that its node got more than once, since it may have counted more than once. */
+/** Words a remark for a script's write whose request reached its node more than once, since it may then have been applied more than once. */
 final class RepeatedRequests {
     private RepeatedRequests() {}
 
@@ -21,7 +21,7 @@ final class RepeatedRequests {
             return "";
         }
         long serial = -1;
-        int got = 0;
+        int deliveries = 0;
         int executed = 0;
         boolean answered = false;
         boolean askedAgain = false;
@@ -38,7 +38,7 @@ final class RepeatedRequests {
                         && came.message() instanceof Request request
                         && request.command().equals(step.command()) -> {
                     serial = request.serial();
-                    got++;
+                    deliveries++;
                     askedAgain |= answered;
                 }
                 case Sent sent
@@ -46,7 +46,7 @@ final class RepeatedRequests {
                         && sent.to().equals(step.client())
                         && sent.message() instanceof Response response -> {
                     if (response.serial() == serial) {
-                        got -= response instanceof Response.Redirect ? 1 : 0;
+                        deliveries -= response instanceof Response.Redirect ? 1 : 0;
                         answered |= response instanceof Response.Done;
                     }
                 }
@@ -58,9 +58,9 @@ final class RepeatedRequests {
                 default -> {}
             }
         }
-        return got < 2
+        return deliveries < 2
                 ? ""
-                : " " + step.servedBy() + " got it " + Counts.times(got)
+                : " " + step.servedBy() + " got it " + Counts.times(deliveries)
                         + (step.ok() && askedAgain && executed == 1
                                 ? ", knew the request and repeated its answer."
                                 : ".");

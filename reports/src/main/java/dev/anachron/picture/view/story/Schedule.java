@@ -34,14 +34,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a story in rows, with a column for each transaction. A transaction in two-phase commit has a column per node. */
+/**
+ * Draws the steps of transactions as a table, with time running down and a column for each transaction. Faults and lost
+ * messages are bands across it. A transaction in two-phase commit has a column per node.
+ */
 final class Schedule {
     private static final TextStyle HEAD = TextStyle.plain(16, true);
     private static final TextStyle TEXT = TextStyle.plain(14, true);
     private static final TextStyle NOTE = TextStyle.plain(14, false);
     private static final TextStyle TIME = TextStyle.muted(14);
-    private static final double TOP = 32;
-    private static final double ROOM = 346;
+    private static final double HEADING_HEIGHT = 32;
+    private static final double MAX_HEIGHT = 346;
     private static final double CELL_AT_LEAST = 185;
     private static final double COLUMN_AT_MOST = 600;
 
@@ -68,7 +71,7 @@ final class Schedule {
         this.story = story;
         this.distributed = new Claims(story)
                 .all(TransactionStepClaim.class)
-                .filter(took -> took.entry().is(Voted.class) || took.entry().is(Applied.class))
+                .filter(stepClaim -> stepClaim.entry().is(Voted.class) || stepClaim.entry().is(Applied.class))
                 .map(TransactionStepClaim::who)
                 .findFirst()
                 .orElse(null);
@@ -101,14 +104,14 @@ final class Schedule {
     }
 
     private String column(OfTransaction claim) {
-        return name(claim.who()) + node(claim);
+        return name(claim.who()) + nodeSuffix(claim);
     }
 
     private static String name(Named who) {
         return who.name() + " (" + who.operation().client().owner() + ")";
     }
 
-    private String node(OfTransaction claim) {
+    private String nodeSuffix(OfTransaction claim) {
         return claim.who().equals(distributed)
                 ? " at " + ((TransactionStepClaim) claim).entry().node()
                 : "";
@@ -129,9 +132,9 @@ final class Schedule {
     /** Draws rows of at most this height, and returns the height of the schedule. */
     double draw(double rowAtMost) {
         List<List<Claim>> rows = rows();
-        double step = left == 0 ? 25 : Math.max(19, Math.min(rowAtMost, ROOM / rows.size()));
+        double step = left == 0 ? 25 : Math.max(19, Math.min(rowAtMost, MAX_HEIGHT / rows.size()));
         double height = Math.min(27, step - 2);
-        double top = staggered ? 4 : TOP;
+        double top = staggered ? 4 : HEADING_HEIGHT;
         List<Runnable> cells = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             Box row = new Box(left, top + i * step, width - left, height);
@@ -144,15 +147,15 @@ final class Schedule {
                     band(claim, row);
                     continue;
                 }
-                Box box = box(place(claim), row.y(), height);
-                if (claim instanceof TransactionStepClaim took) {
-                    boxes.put(took, box);
+                Box box = box(columnIndex(claim), row.y(), height);
+                if (claim instanceof TransactionStepClaim stepClaim) {
+                    boxes.put(stepClaim, box);
                 }
                 cells.add(() -> cell((OfTransaction) claim, box));
             }
         }
         if (!staggered) {
-            heads();
+            drawHeadings();
             new ScheduleArrows(canvas, boxes).draw(story);
         }
         cells.forEach(Runnable::run); // above the arrows that pass their columns
@@ -174,7 +177,7 @@ final class Schedule {
                         || last == null
                         || !isCell(last)
                         || !isCell(claim)
-                        || place(last) >= place(claim)
+                        || columnIndex(last) >= columnIndex(claim)
                         || !moment(last).equals(moment(claim))) {
                     rows.add(new ArrayList<>());
                 }
@@ -185,7 +188,7 @@ final class Schedule {
         return rows;
     }
 
-    private int place(Claim cell) {
+    private int columnIndex(Claim cell) {
         return columns.indexOf(column((OfTransaction) cell));
     }
 
@@ -197,9 +200,9 @@ final class Schedule {
         return box.y() + box.height() / 2 + 5;
     }
 
-    private void heads() {
+    private void drawHeadings() {
         for (int i = 0; i < columns.size(); i++) {
-            Box head = box(i, 0, TOP - 6);
+            Box head = box(i, 0, HEADING_HEIGHT - 6);
             canvas.cutText(HEAD, Anchor.START, head.x() + 6, 19, columns.get(i), head.width() - 12);
             canvas.line(Role.MARK, Pen.THIN, Segment.level(head.x(), head.right(), head.bottom()));
         }
@@ -239,10 +242,10 @@ final class Schedule {
 
     /** A fault or a loss spans all columns, unless it fits the column of its one node. */
     private void band(String text, Role role, List<NodeId> nodes, Box row) {
-        int own = distributed != null && nodes.size() == 1
+        int nodeColumn = distributed != null && nodes.size() == 1
                 ? columns.indexOf(name(distributed) + " at " + nodes.getFirst())
                 : -1;
-        Box column = own < 0 ? row : box(own, row.y(), row.height());
+        Box column = nodeColumn < 0 ? row : box(nodeColumn, row.y(), row.height());
         Box box = TEXT.width(text) + 12 <= column.width() ? column : row;
         canvas.box(new Style.Paint(role, Pen.PALE), box, text);
         canvas.box(role, Pen.OUTLINE, box);
@@ -251,7 +254,7 @@ final class Schedule {
 
     private void cell(OfTransaction claim, Box box) {
         CellSentences.Cell cell = CellSentences.of(claim);
-        String prefix = staggered ? claim.who().name() + node(claim) + ": " : "";
+        String prefix = staggered ? claim.who().name() + nodeSuffix(claim) + ": " : "";
         String text = TextWidth.cut(prefix + cell.text(), TEXT, box.width() - 12);
         String note = cell.note();
         Role role = cell.role();

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The arrows between the cells of a {@link Schedule}: dependencies, waits, and the messages of two-phase commit. */
+/** Draws the arrows between the cells of a {@link Schedule}: dependencies, waits, and the messages of two-phase commit. */
 record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
     void draw(List<Claim> story) {
         for (Claim claim : story) {
@@ -33,9 +33,9 @@ record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
                 case NoSerialOrder order ->
                     order.cycle().forEach(edge -> arrow(edge.from(), edge.to(), role(edge)));
                 case DirtyRead dirty -> arrow(dirty.write(), dirty.read(), Role.VIOLATION);
-                case TransactionStepClaim took
-                when took.step() instanceof Waited wait -> waits(took, wait);
-                case TransactionStepClaim took -> messages(took, story);
+                case TransactionStepClaim stepClaim
+                when stepClaim.step() instanceof Waited wait -> waits(stepClaim, wait);
+                case TransactionStepClaim stepClaim -> messages(stepClaim, story);
                 default -> {}
             }
         }
@@ -46,39 +46,39 @@ record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
     }
 
     /** Draws an arrow to the last step with which each blocker touched the object that it holds. */
-    private void waits(TransactionStepClaim took, Waited wait) {
+    private void waits(TransactionStepClaim stepClaim, Waited wait) {
         for (AttemptId blocker : wait.blockers()) {
             boxes.keySet().stream()
                     .filter(holder -> wait.held()
-                            && holder.entry().isBefore(took.entry())
+                            && holder.entry().isBefore(stepClaim.entry())
                             && holder.entry().attempt().equals(blocker))
                     .filter(holder -> holder.entry().actions().stream()
                             .anyMatch(action -> action.key().equals(wait.target())))
                     .reduce((_, later) -> later)
-                    .ifPresent(holder -> arrow(took, holder, Role.INDETERMINATE));
+                    .ifPresent(holder -> arrow(stepClaim, holder, Role.INDETERMINATE));
         }
     }
 
-    /** A vote answers the request to prepare, a commit needs every vote, and a participant acts on the decision. */
-    private void messages(TransactionStepClaim took, List<Claim> story) {
-        JournalEntry own = took.entry();
+    /** Draws the arrows that lead to a step. A vote answers the request to prepare, a commit needs every vote, and a participant acts on the decision. */
+    private void messages(TransactionStepClaim stepClaim, List<Claim> story) {
+        JournalEntry stepEntry = stepClaim.entry();
         for (TransactionStepClaim earlier : boxes.keySet()) {
             JournalEntry entry = earlier.entry();
-            boolean leadsHere = (entry.is(Prepared.class) && own.is(Voted.class))
-                    || (entry.is(Voted.class) && own.is(Committed.class))
+            boolean leadsHere = (entry.is(Prepared.class) && stepEntry.is(Voted.class))
+                    || (entry.is(Voted.class) && stepEntry.is(Committed.class))
                     || (entry.is(Committed.class)
-                            && (own.is(Applied.class) || own.is(CommitIgnored.class)))
-                    || (own.is(RolledBack.class)
+                            && (stepEntry.is(Applied.class) || stepEntry.is(CommitIgnored.class)))
+                    || (stepEntry.is(RolledBack.class)
                             && entry.step() instanceof PresumedAbort abort
-                            && abort.participant().equals(own.node()));
+                            && abort.participant().equals(stepEntry.node()));
             if (leadsHere
-                    && entry.attempt().equals(own.attempt())
-                    && entry.isBefore(own)
+                    && entry.attempt().equals(stepEntry.attempt())
+                    && entry.isBefore(stepEntry)
                     && story.stream()
                             .noneMatch(claim -> claim instanceof Undelivered lost
                                     && lost.step().equals(earlier)
-                                    && lost.message().to().equals(own.node()))) {
-                arrow(earlier, took, Role.MARK);
+                                    && lost.message().to().equals(stepEntry.node()))) {
+                arrow(earlier, stepClaim, Role.MARK);
             }
         }
     }

@@ -13,7 +13,7 @@ import dev.anachron.picture.model.TextStyle;
 
 import java.util.List;
 
-/** Lays out the rows of a {@link StepDiagram}. Each is as low as its texts allow. */
+/** Draws the rows of a {@link StepDiagram}, each no higher than its texts need. A wall is the line between columns that shows a partition. */
 final class StepGrid {
     private static final TextStyle BAND = TextStyle.plain(14, false);
     private static final TextStyle LEGEND = TextStyle.muted(13);

@@ -11,7 +11,7 @@ import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Comparator;
 import java.util.List;
 
-/** Why nodes did not serve the steps of a script. */
+/** Finds out from the trace why a script's step was refused or kept waiting, and whether a leader really acted as one for it. */
 record StepRefusals(Dossier run) {
     /** Why a step did not succeed, in the words of the first node that kept it waiting or refused it. */
     String reason(Operation step) {

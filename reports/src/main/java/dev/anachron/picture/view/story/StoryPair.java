@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The pictures of a failure and its cure that show the same event: two outages, or two schedules. */
+/** Draws the same event in two variants, one that failed and one that avoids the failure (the cure): two outages, or two schedules of transactions. */
 public sealed interface StoryPair {
     /** Draws the failure, and then the cure. Rows are at most this high, but never lower than their texts need. */
-    List<Drawing> draw(double width, double row);
+    List<Drawing> draw(double width, double maxRowHeight);
 
-    /** There is no pair for other kinds of pictures, whose cure would show another event. */
+    /** The pair for two variants; empty if no comparable pictures of the same event exist. */
     static Optional<StoryPair> of(Rivals two, RunSummary summary) {
         List<Claim> bad = story(two.failure(), summary);
         return two.failure().hasTransactions() || two.cure().hasTransactions()
@@ -75,10 +75,10 @@ public sealed interface StoryPair {
         }
 
         @Override
-        public List<Drawing> draw(double width, double row) {
+        public List<Drawing> draw(double width, double maxRowHeight) {
             return List.of(
-                    new TransactionDiagram(two.failure(), bad).wide(width, row),
-                    new TransactionDiagram(two.cure(), good).wide(width, row));
+                    new TransactionDiagram(two.failure(), bad).wide(width, maxRowHeight),
+                    new TransactionDiagram(two.cure(), good).wide(width, maxRowHeight));
         }
     }
 
@@ -118,11 +118,11 @@ public sealed interface StoryPair {
         }
 
         @Override
-        public List<Drawing> draw(double width, double row) {
+        public List<Drawing> draw(double width, double maxRowHeight) {
             List<States> states =
                     List.of(two.failure().run().states(), two.cure().run().states());
             return Stream.of(0, 1)
-                    .map(i -> new OutageDiagram(scenes.get(i), states.get(i), width, row, scenes))
+                    .map(i -> new OutageDiagram(scenes.get(i), states.get(i), width, maxRowHeight, scenes))
                     .map(diagram -> diagram.draw("diagram wide"))
                     .toList();
         }

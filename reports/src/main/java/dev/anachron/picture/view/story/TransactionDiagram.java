@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The steps of transactions in columns, and beside them the cycle that they form. */
+/** Draws the steps of transactions in columns, and beside them the cycle of dependencies or waits that they form, if any. */
 final class TransactionDiagram {
     private static final TextStyle HEAD = TextStyle.plain(16, true);
 
-    private static final double SIDE = 320;
+    private static final double CYCLE_WIDTH = 320;
     private static final double RADIUS = 19;
-    private static final double ROW = 34;
+    private static final double ROW_HEIGHT = 34;
 
     private final Canvas canvas = new Canvas();
     private final Narrator narrator;
@@ -55,26 +55,26 @@ final class TransactionDiagram {
         this.story = story;
     }
 
-    /** There is no diagram for a story about something else. */
+    /** The diagram of a story; empty if the story has no steps of transactions. */
     static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
         return story.stream().anyMatch(TransactionClaim.OfTransaction.class::isInstance)
                 ? Optional.of(StoryDiagram.of(
                         PictureKind.TRANSACTIONS,
-                        width -> new TransactionDiagram(judged, story).wide(width, ROW),
+                        width -> new TransactionDiagram(judged, story).wide(width, ROW_HEIGHT),
                         new TransactionDiagram(judged, story).narrow()))
                 : Optional.empty();
     }
 
     Drawing wide(double width, double row) {
-        double side = side(width - SIDE, 0, row);
+        double cycleBottom = drawCycleIfAny(width - CYCLE_WIDTH, 0, row);
         double height =
-                new Schedule(canvas, narrator, story, width - (side > 0 ? SIDE + 30 : 2)).draw(row);
-        return drawing("diagram wide", width, Math.max(side, height));
+                new Schedule(canvas, narrator, story, width - (cycleBottom > 0 ? CYCLE_WIDTH + 30 : 2)).draw(row);
+        return drawing("diagram wide", width, Math.max(cycleBottom, height));
     }
 
     private Drawing narrow() {
-        double height = new Schedule(canvas, narrator, story, StoryDiagram.NARROW).draw(ROW);
-        return drawing("diagram narrow", StoryDiagram.NARROW, side(0, height + 8, ROW));
+        double height = new Schedule(canvas, narrator, story, StoryDiagram.NARROW).draw(ROW_HEIGHT);
+        return drawing("diagram narrow", StoryDiagram.NARROW, drawCycleIfAny(0, height + 8, ROW_HEIGHT));
     }
 
     private Drawing drawing(String classes, double width, double height) {
@@ -85,23 +85,23 @@ final class TransactionDiagram {
     }
 
     /** Draws the cycle, if there is one, and returns its lower end. */
-    private double side(double x, double top, double row) {
+    private double drawCycleIfAny(double x, double top, double row) {
         for (Claim claim : story) {
             if (claim instanceof NoSerialOrder order) {
                 List<Link> links = order.cycle().stream().map(Link::before).toList();
-                return cycle("Impossible: each before the next", links, x, top, row);
+                return drawCycle("Impossible: each before the next", links, x, top, row);
             } else if (claim instanceof Deadlock deadlock) {
                 List<Link> links = deadlock.waits().stream().map(Link::waiting).toList();
-                return cycle("Deadlock: each waits for the next", links, x, top, row);
+                return drawCycle("Deadlock: each waits for the next", links, x, top, row);
             }
         }
         return top;
     }
 
     /** The transactions below each other, with an arrow back from the last to the first. */
-    private double cycle(String title, List<Link> links, double left, double top, double row) {
+    private double drawCycle(String title, List<Link> links, double left, double top, double row) {
         canvas.text(HEAD, left, top + 19, title);
-        double step = Math.max(54, Math.min(96 * row / ROW, 300.0 / links.size()));
+        double step = Math.max(54, Math.min(96 * row / ROW_HEIGHT, 300.0 / links.size()));
         double x = left + 46;
         double first = top + 58;
         for (int i = 0; i < links.size(); i++) {
@@ -111,7 +111,7 @@ final class TransactionDiagram {
             canvas.text(HEAD, Anchor.MIDDLE, x, y + 6, link.name());
             TextStyle look = TextStyle.of(
                     14, true, link.role() == Role.VIOLATION ? Role.VIOLATION : Role.MARK);
-            canvas.cutText(look, Anchor.START, x + 16, y + step / 2 + 5, link.label(), SIDE - 64);
+            canvas.cutText(look, Anchor.START, x + 16, y + step / 2 + 5, link.label(), CYCLE_WIDTH - 64);
             double turn = y + step * 0.7;
             List<Segment> lines = i + 1 < links.size()
                     ? List.of(new Segment(x, y + RADIUS, x, y + step - RADIUS))

@@ -32,10 +32,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a row of each claim that shows what replicas held, or why. */
+/** Turns the claims of a story into rows of a {@link VersionDiagram}: a caption, with cells for what replicas held or an arrow for a message. */
 final class VersionRows {
 
-    /** The write that the story follows, one that competes with it, and an older one. */
+    /** The colours for the write that the story follows, one that competes with it, and an older one. */
     private static final Role FOLLOWED = Role.WRITE;
 
     private static final Role RIVAL = Role.THIRD;
@@ -282,8 +282,8 @@ final class VersionRows {
                                 + TextWidth.brief(value.text(), LETTERS_AT_MOST));
     }
 
-    private VersionRow gone(Claim claim, List<NodeId> nodes, String how) {
-        return row(claim, Role.VIOLATION, nodes, node -> new Cell(node, Role.VIOLATION, how, ""));
+    private VersionRow gone(Claim claim, List<NodeId> nodes, String cellText) {
+        return row(claim, Role.VIOLATION, nodes, node -> new Cell(node, Role.VIOLATION, cellText, ""));
     }
 
     private VersionRow message(Claim claim, @Nullable Arrow arrow) {

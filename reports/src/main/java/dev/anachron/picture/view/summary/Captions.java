@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Writes short captions for the panels. */
+/** Words the captions of the panels in a {@link LanePicture}, such as "c1 reads 7 from n2", and short forms of values and changes. */
 record Captions(KeyEvents keyEvents) {
     private static final int LONGEST_VALUE = 14;
     private static final int LONGEST_TEXT = 40;
@@ -135,12 +135,12 @@ record Captions(KeyEvents keyEvents) {
             return call.key();
         }
         // The lanes show the values of one object, so a write of another must name it.
-        boolean other =
+        boolean ofOtherKey =
                 call.command() instanceof Command.Write && !call.key().equals(keyEvents.key());
-        return (other ? call.key() + "=" : "") + brief(call.argument());
+        return (ofOtherKey ? call.key() + "=" : "") + brief(call.argument());
     }
 
-    /** The caption of a write of which the story does not know when it was lost. */
+    /** The caption for a lost write if the moment of its loss is unknown. The words for the error complete it. */
     String lost(DrawnOperation call) {
         String what = call.adds()
                 ? "addition"
@@ -148,7 +148,7 @@ record Captions(KeyEvents keyEvents) {
         return "in the end, " + client(call) + "’s " + what + " is";
     }
 
-    /** A change by the value that it leaves, or else by its kind. */
+    /** The name of a change: the value that it leaves, or else its kind. */
     static String name(Change change) {
         Command command = change.command();
         Operation operation = change.operation();

@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Short names of faults for pictures. */
+/** Gives the faults of a film short names for pictures, such as {@code c1 paused}. */
 final class FaultLabels {
     private static final int LONGEST_NAME = 60;
 
     private final Film film;
-    private final Map<Film.Fault, List<NodeStates.Grip>> grips;
+    private final Map<Film.Fault, List<NodeStates.Grip>> linksByFault;
 
     FaultLabels(Film film) {
         this.film = film;
-        this.grips = Grouping.by(
+        this.linksByFault = Grouping.by(
                 film.interior().grips().stream(), grip -> film.faults().get(grip.fault()));
     }
 
@@ -66,7 +66,7 @@ final class FaultLabels {
         }
         String from = film.parties().get(fault.parties().get(0)).name();
         String to = film.parties().get(fault.parties().get(1)).name();
-        return grips.getOrDefault(fault, List.of()).stream()
+        return linksByFault.getOrDefault(fault, List.of()).stream()
                 .findFirst()
                 .map(grip -> grip.from().size() > 1
                         ? "no link " + from + "–" + to
@@ -75,7 +75,7 @@ final class FaultLabels {
 
     /** Whether a fault cuts only one direction: no party that it keeps from sending is kept from receiving. */
     boolean isOneWay(Film.Fault fault) {
-        return grips.getOrDefault(fault, List.of()).stream()
+        return linksByFault.getOrDefault(fault, List.of()).stream()
                 .anyMatch(grip -> Collections.disjoint(
                         grip.from().stream().boxed().toList(),
                         grip.to().stream().boxed().toList()));

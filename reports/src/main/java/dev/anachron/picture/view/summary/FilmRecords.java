@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A film as a list of operations and values instead of columns. */
+/**
+ * Reads a run's {@link Film}, which stores columns of numbers, as objects for pictures: operations, faults, stops,
+ * leaderships and the values that nodes held. Nodes and clients (parties) are identified by their index in the film.
+ */
 final class FilmRecords {
     /** Stands for no party or no operation. */
     static final int NONE = -1;
@@ -241,18 +244,19 @@ final class FilmRecords {
             if (clock.party() != party) {
                 continue;
             }
-            long since = 0;
+            long rowNanos = 0;
             long worst = 0;
             for (int row = 0; row < clock.at().size(); row++) {
-                since += clock.at().get(row);
-                if (since > atNanos) {
+                // The column holds differences between times.
+                rowNanos += clock.at().get(row);
+                if (rowNanos > atNanos) {
                     break;
                 }
-                double seconds = (atNanos - since) / 1e9;
+                double seconds = (atNanos - rowNanos) / 1e9;
                 long wall = clock.wall().get(row) + (long) (clock.wallPpb().get(row) * seconds);
-                long other = clock.monotonic().get(row)
+                long monotonic = clock.monotonic().get(row)
                         + (long) (clock.monotonicPpb().get(row) * seconds);
-                worst = Math.abs(wall) >= Math.abs(other) ? wall : other;
+                worst = Math.abs(wall) >= Math.abs(monotonic) ? wall : monotonic;
             }
             return worst;
         }
@@ -289,17 +293,17 @@ final class FilmRecords {
     private List<Held> held(NodeStates.Holding holding, long fromNanos, long toNanos) {
         List<Held> held = new ArrayList<>();
         Numbers at = holding.at();
-        long since = 0;
+        long rowNanos = 0;
         for (int row = 0; row < at.size(); row++) {
-            since += at.get(row);
-            long until = row + 1 < at.size() ? since + at.get(row + 1) : film.endNanos();
-            long word = holding.value().get(row);
-            if (since < toNanos && until > fromNanos && holding.version().get(row) >= 0) {
+            rowNanos += at.get(row);
+            long until = row + 1 < at.size() ? rowNanos + at.get(row + 1) : film.endNanos();
+            long wordIndex = holding.value().get(row);
+            if (rowNanos < toNanos && until > fromNanos && holding.version().get(row) >= 0) {
                 held.add(new Held(
-                        Math.max(since, fromNanos),
+                        Math.max(rowNanos, fromNanos),
                         Math.min(until, toNanos),
-                        recording.values(word),
-                        film.words().get((int) word),
+                        recording.values(wordIndex),
+                        film.words().get((int) wordIndex),
                         recording.versions(holding.version().get(row)).newest()));
             }
         }

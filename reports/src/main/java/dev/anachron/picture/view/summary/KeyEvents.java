@@ -24,7 +24,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The claims of a story, with the operations and messages that they name.
+ * Selects what a {@link LanePicture} shows of a story: its claims, and the operations and messages that they name, cut
+ * to what fits.
  *
  * @param calls the operations, in the order of time
  */
@@ -34,11 +35,11 @@ record KeyEvents(
         List<Claim> claims,
         List<DrawnOperation> calls,
         MessageCauses messages) {
-    /** So few operations are a story themselves. */
-    private static final int FEW = 6;
+    /** A run with at most this many operations can show them all. */
+    private static final int FEW_OPERATIONS = 6;
 
-    /** More operations than this are not even tried. */
-    private static final int MANY = 48;
+    /** With more operations than this, only the deciding ones are kept, without testing whether all would fit. */
+    private static final int MAX_OPERATIONS_TO_TRY = 48;
 
     static KeyEvents of(
             FilmRecords records, Trace trace, PictureSubject subject, List<Claim> story) {
@@ -72,7 +73,7 @@ record KeyEvents(
                 .sorted(Comparator.comparingLong(DrawnOperation::invokedNanos))
                 .toList();
         KeyEvents all = new KeyEvents(records, subject, claims, inOrder, messages);
-        boolean fits = calls.size() <= Panels.AT_MOST || (calls.size() <= MANY && Panels.fit(all));
+        boolean fits = calls.size() <= Panels.AT_MOST || (calls.size() <= MAX_OPERATIONS_TO_TRY && Panels.fit(all));
         return fits ? all : new KeyEvents(records, subject, claims, all.deciding(named), messages);
     }
 
@@ -83,7 +84,7 @@ record KeyEvents(
                         .thenComparing(named::contains)
                         .thenComparingInt(DrawnOperation::id)
                         .reversed())
-                .limit(Math.max(Panels.AT_MOST, Math.min(named.size(), FEW)))
+                .limit(Math.max(Panels.AT_MOST, Math.min(named.size(), FEW_OPERATIONS)))
                 .toList();
         return calls.stream().filter(kept::contains).toList();
     }
@@ -128,7 +129,7 @@ record KeyEvents(
                 .toList();
         boolean all = subject.feats().isEmpty()
                 && cited.size() <= 1
-                && records.calls().size() <= (cited.isEmpty() ? FEW : Panels.AT_MOST);
+                && records.calls().size() <= (cited.isEmpty() ? FEW_OPERATIONS : Panels.AT_MOST);
         return all ? records.calls() : cited;
     }
 
@@ -169,10 +170,7 @@ record KeyEvents(
         return missed().map(DrawnOperation::argument).orElse("");
     }
 
-    /**
-     * The value of an object in short. Of a set, only the item of the story matters: {@code 601} or
-     * {@code no 601}.
-     */
+    /** The value of an object in short. Of a set, only the item of the story matters: {@code 601} or {@code no 601}. */
     String item(FilmRecords.Held held) {
         return calls.stream()
                 .filter(subject::isAbout)

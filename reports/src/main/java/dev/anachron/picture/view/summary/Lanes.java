@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The lines of the picture from top to bottom: the client with the wrong answer and the node that
- * it asked; then, on the other side of a cut network, those that had the newer value.
+ * Chooses the parties of a {@link LanePicture} and the y of their lanes. On top are the client with the wrong answer
+ * and the node that it asked. Below them, beyond a partition if there is one, are those that had the newer value.
  *
  * @param cutY the position of the cut; NaN for none
  * @param cuts the faults that cut the network there
@@ -27,30 +27,30 @@ record Lanes(Map<Integer, Double> byParty, double cutY, List<Film.Fault> cuts, d
     /** More nodes would leave too little space for their texts. */
     private static final int NODES_AT_MOST = 5;
 
-    private static final double CUT = 0.62;
+    private static final double CUT_HEIGHT_IN_LANES = 0.62;
 
     /** More lines than this are closer together, so that the picture fits on a screen. */
-    private static final int MANY = 6;
+    private static final int MANY_LANES = 6;
 
-    private static final double CLOSE = 0.88;
+    private static final double CLOSE_FACTOR = 0.88;
 
     /** So few lines are further apart, which leaves room for the labels of arrows. */
-    private static final int FEW = 3;
+    private static final int FEW_LANES = 3;
 
-    private static final double APART = 1.3;
+    private static final double APART_FACTOR = 1.3;
 
     static Lanes of(
             KeyEvents keyEvents,
-            NodeMoments ofNodes,
+            NodeMoments nodeMoments,
             Predicate<Integer> shown,
             double top,
-            double widest) {
+            double usualStep) {
         List<Integer> parties =
-                parties(keyEvents, ofNodes.parties).stream().filter(shown).toList();
-        double step = parties.size() > MANY
-                ? widest * CLOSE
-                : parties.size() <= FEW ? widest * APART : widest;
-        NetworkCut sides = NetworkCut.of(keyEvents, ofNodes, parties);
+                parties(keyEvents, nodeMoments.parties).stream().filter(shown).toList();
+        double step = parties.size() > MANY_LANES
+                ? usualStep * CLOSE_FACTOR
+                : parties.size() <= FEW_LANES ? usualStep * APART_FACTOR : usualStep;
+        NetworkCut sides = NetworkCut.of(keyEvents, nodeMoments, parties);
         Set<Integer> beyond = sides.beyond();
         List<Integer> near =
                 parties.stream().filter(party -> !beyond.contains(party)).toList();
@@ -63,8 +63,8 @@ record Lanes(Map<Integer, Double> byParty, double cutY, List<Film.Fault> cuts, d
         }
         double cut = Double.NaN;
         if (!far.isEmpty()) {
-            cut = y - step * (1 - CUT) / 2;
-            y += step * CUT;
+            cut = y - step * (1 - CUT_HEIGHT_IN_LANES) / 2;
+            y += step * CUT_HEIGHT_IN_LANES;
         }
         for (int party : far) {
             places.put(party, y);
@@ -75,15 +75,15 @@ record Lanes(Map<Integer, Double> byParty, double cutY, List<Film.Fault> cuts, d
 
     private static List<Integer> parties(KeyEvents keyEvents, Set<Integer> named) {
         FilmRecords records = keyEvents.records();
-        Set<Integer> order = new LinkedHashSet<>();
-        keyEvents.subject().feats().forEach(feat -> order.add(records.party(feat.node())));
-        first(keyEvents).ifPresent(call -> add(order, call, true));
+        Set<Integer> topParties = new LinkedHashSet<>();
+        keyEvents.subject().feats().forEach(feat -> topParties.add(records.party(feat.node())));
+        first(keyEvents).ifPresent(call -> add(topParties, call, true));
 
-        Set<Integer> last = new LinkedHashSet<>();
-        keyEvents.missed().ifPresent(call -> add(last, call, false));
-        keyEvents.calls().forEach(call -> add(last, call, false));
-        named.stream().filter(records::isClient).forEach(last::add);
-        last.removeAll(order);
+        Set<Integer> bottomParties = new LinkedHashSet<>();
+        keyEvents.missed().ifPresent(call -> add(bottomParties, call, false));
+        keyEvents.calls().forEach(call -> add(bottomParties, call, false));
+        named.stream().filter(records::isClient).forEach(bottomParties::add);
+        bottomParties.removeAll(topParties);
         Stream<Integer> asked = keyEvents.calls().stream()
                 .flatMap(call -> keyEvents.messages().requests(call).stream())
                 .map(keyEvents.messages()::to);
@@ -94,16 +94,16 @@ record Lanes(Map<Integer, Double> byParty, double cutY, List<Film.Fault> cuts, d
                 .flatMap(some -> some)
                 .distinct()
                 .filter(party -> !records.isClient(party))
-                .filter(party -> !order.contains(party) && !last.contains(party))
+                .filter(party -> !topParties.contains(party) && !bottomParties.contains(party))
                 .toList();
         long room = NODES_AT_MOST
-                - Stream.concat(order.stream(), last.stream())
+                - Stream.concat(topParties.stream(), bottomParties.stream())
                         .filter(party -> !records.isClient(party))
                         .count();
-        List<Integer> parties = new ArrayList<>(order);
+        List<Integer> parties = new ArrayList<>(topParties);
         nodes.stream().limit(Math.max(0, room)).forEach(parties::add);
-        last.stream().filter(party -> !records.isClient(party)).forEach(parties::add);
-        last.stream().filter(records::isClient).forEach(parties::add);
+        bottomParties.stream().filter(party -> !records.isClient(party)).forEach(parties::add);
+        bottomParties.stream().filter(records::isClient).forEach(parties::add);
         return parties;
     }
 

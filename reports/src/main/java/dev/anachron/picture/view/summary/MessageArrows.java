@@ -23,16 +23,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Draws the messages of the story. */
+/** Draws the messages of a story as labelled arrows between the lanes of a {@link LanePicture}, and records which parties they touch. */
 final class MessageArrows {
 
     /** More messages between nodes would be unreadable. */
-    private static final int BETWEEN_NODES = 16;
+    private static final int MAX_BETWEEN_NODES = 16;
 
     /** The distance from its receiver at which a message ends that does not arrive. */
-    private static final double SHORT = 9;
+    private static final double STOP_GAP = 9;
 
-    private final NodeMoments ofNodes;
+    private final NodeMoments nodeMoments;
     private final KeyEvents keyEvents;
     private final MessageCauses messages;
     private final Canvas canvas;
@@ -46,13 +46,13 @@ final class MessageArrows {
 
     MessageArrows(
             KeyEvents keyEvents,
-            NodeMoments ofNodes,
+            NodeMoments nodeMoments,
             Canvas canvas,
             BrokenTimeAxis axis,
             Lanes lanes,
             StateBars bars,
             boolean narrow) {
-        this.ofNodes = ofNodes;
+        this.nodeMoments = nodeMoments;
         this.keyEvents = keyEvents;
         this.messages = keyEvents.messages();
         this.canvas = canvas;
@@ -65,7 +65,7 @@ final class MessageArrows {
     /** Draws the messages that the story names, then those of its clients, and then others while there is room. */
     void draw() {
         Map<Arrow, DrawnOperation> ofClients = new LinkedHashMap<>();
-        List<Arrow> others = new ArrayList<>(ofNodes.causes);
+        List<Arrow> others = new ArrayList<>(nodeMoments.causes);
         for (DrawnOperation call : keyEvents.calls()) {
             for (Arrow message : messages.belongingTo(call)) {
                 if (messages.isBetweenNodes(message)) {
@@ -76,7 +76,7 @@ final class MessageArrows {
             }
         }
         Set<List<Object>> labels = new HashSet<>();
-        for (Named named : ofNodes.named) {
+        for (Named named : nodeMoments.named) {
             Arrow message = named.message();
             DrawnOperation call = ofClients.get(message);
             if (isDrawable(message)) {
@@ -110,7 +110,7 @@ final class MessageArrows {
                 .filter(arrow -> isDrawable(arrow)
                         && axis.panel(arrow.sentNanos()) >= 0
                         && (arrow.lost() || axis.panel(messages.endedNanos(arrow)) >= 0))
-                .limit(BETWEEN_NODES)
+                .limit(MAX_BETWEEN_NODES)
                 .forEach(message -> draw(message, Styles.MINOR_MESSAGE, false));
     }
 
@@ -155,7 +155,7 @@ final class MessageArrows {
         canvas.keepClear(line, wrong);
         if (message.lost()) {
             canvas.add(Mark.Dots.cross(Styles.LOST, 8, line.end()), "lost");
-            canvas.keepClear(new Box(line.endX(), line.endY(), 0, 0).grown(SHORT, SHORT / 2));
+            canvas.keepClear(new Box(line.endX(), line.endY(), 0, 0).grown(STOP_GAP, STOP_GAP / 2));
         } else {
             canvas.head(wrong ? Styles.HEAD.and(Styles.WRONG) : Styles.HEAD, line);
         }
@@ -174,11 +174,11 @@ final class MessageArrows {
         if (message.lost()) {
             double stop = lanes.crosses(message, from, to)
                     ? lanes.cutY() - down * 5
-                    : endY - down * SHORT;
+                    : endY - down * STOP_GAP;
             return new Segment(x, y, x + Math.min(24, Math.abs(stop - y) * 0.4), stop);
         }
         boolean arrives = message.came() && axis.next(message.handledNanos()) >= 0;
-        return new Segment(x, y, endX, arrives ? endY : endY - down * SHORT);
+        return new Segment(x, y, endX, arrives ? endY : endY - down * STOP_GAP);
     }
 
     private void label(Named named, Segment line) {
@@ -196,11 +196,11 @@ final class MessageArrows {
     private void label(DrawnOperation call, Arrow message, boolean wrong, Segment line) {
         String token =
                 narrow || call.token() <= Command.Write.NO_TOKEN ? "" : ", token " + call.token();
-        boolean back = wrong && keyEvents.subject().kind() == PictureSubject.Kind.RETURNED;
-        String bare = back ? keyEvents.returnedItem() : words(call, message);
-        boolean numbered = messages.from(message) == call.client() ? !call.locks() : call.locks();
+        boolean itemReturned = wrong && keyEvents.subject().kind() == PictureSubject.Kind.RETURNED;
+        String plainText = itemReturned ? keyEvents.returnedItem() : words(call, message);
+        boolean showsToken = messages.from(message) == call.client() ? !call.locks() : call.locks();
 
-        if (bare.isEmpty() || (narrow && !wrong)) {
+        if (plainText.isEmpty() || (narrow && !wrong)) {
             return;
         }
         double left = axis.left().get(Math.max(0, axis.panel(message.sentNanos())));
@@ -210,9 +210,9 @@ final class MessageArrows {
                 line.at(0.5).x(),
                 line.at(0.5).y() + 4.5,
                 Label.Reach.nearby(left, Math.max(line.endX(), left + axis.width())),
-                bare + (numbered ? token : ""),
-                bare,
-                narrow ? "" : bare);
+                plainText + (showsToken ? token : ""),
+                plainText,
+                narrow ? "" : plainText);
     }
 
     private String words(DrawnOperation call, Arrow message) {
@@ -223,7 +223,7 @@ final class MessageArrows {
         if (asks
                 && !(message.message() instanceof Request)
                 && message.sentNanos() > call.invokedNanos()) {
-            return ""; // a later step of a recipe
+            return ""; // a later message of an operation with several steps
         }
         if (asks) {
             return call.read()

@@ -26,17 +26,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the messages of a film that belong to an operation or a claim. */
+/**
+ * Finds the messages that belong to an operation or a claim by following causes in the trace. An input is the number of
+ * an event that a node handled, such as a delivery or a timer.
+ */
 final class MessageCauses {
-    /** Periodic timers make chains of causes as long as the run. */
-    private static final int DEPTH = 16;
+    /** The most causes to follow back, since periodic timers make chains as long as the run. */
+    private static final int MAX_CHAIN_STEPS = 16;
 
     private final FilmRecords records;
     private final Trace trace;
     final MessageLog log;
 
     /** By input, the operation that its handler answered or ended. */
-    private final Map<Integer, Integer> answered = new HashMap<>();
+    private final Map<Integer, Integer> operationByInput = new HashMap<>();
 
     /** Reads the trace once, for the messages that were sent until this moment. */
     MessageCauses(FilmRecords records, Trace trace, long untilNanos) {
@@ -49,10 +52,10 @@ final class MessageCauses {
                 event -> event.atNanos() <= untilNanos && shown.contain(event.atNanos()),
                 Comparator.comparingLong(Arrow::sentNanos));
         log.completions.forEach((operation, input) -> {
-            answered.put(input, operation);
-            delivery(input).ifPresent(answer -> answered.put(answer.sent().cause(), operation));
+            operationByInput.put(input, operation);
+            delivery(input).ifPresent(answer -> operationByInput.put(answer.sent().cause(), operation));
         });
-        answered.remove(TraceEvent.NO_INPUT);
+        operationByInput.remove(TraceEvent.NO_INPUT);
     }
 
     /** The number of the party that sent a message. */
@@ -97,7 +100,7 @@ final class MessageCauses {
 
     /** The operation that the handler of a fact answered. */
     Optional<DrawnOperation> operation(Noted noted) {
-        return records.call(answered.getOrDefault(noted.cause(), FilmRecords.NONE));
+        return records.call(operationByInput.getOrDefault(noted.cause(), FilmRecords.NONE));
     }
 
     /** The message with which an operation ended. */
@@ -134,7 +137,7 @@ final class MessageCauses {
     List<Arrow> chain(DrawnOperation call) {
         List<Arrow> chain = new ArrayList<>();
         int input = log.completions.getOrDefault(call.id(), TraceEvent.NO_INPUT);
-        for (int step = 0; step < DEPTH; step++) {
+        for (int step = 0; step < MAX_CHAIN_STEPS; step++) {
             Arrow message = log.handledAs(input);
             if (message == null) {
                 input = log.timerCause(input);

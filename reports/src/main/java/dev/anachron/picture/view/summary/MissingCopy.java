@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A node that answered without a change.
+ * A node that answered although it lacked a write, or had not applied it. It words that for the node's bar: "lacks 7".
  *
  * @param logged whether its log had the change, which it had not executed
  * @param appendedNanos when the change came into its log afterwards; {@link SimTime#NEVER} if it did not

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A stretch that one panel must show as a whole.
+ * A short stretch of a run with its caption, from which {@link Panels} makes a panel. Times are in nanoseconds.
  *
  * @param place the end of the caption, such as {@code " at n1"}; often empty
- * @param cry the words for its error; empty for none
+ * @param cry the words that name its error, such as "old!"; empty for none
  * @param who the clients of its transactions, which share a caption
  */
 record Moment(
@@ -46,7 +46,7 @@ record Moment(
         return new Moment(from, to, weight, caption, end, cry, who);
     }
 
-    /** The picture itself shows the values of a transaction. */
+    /** The caption or, for transactions, only their clients, since the picture shows their values. */
     String title() {
         return who.isEmpty()
                 ? caption
@@ -60,15 +60,15 @@ record Moment(
     /** Joins two moments in one panel, with the caption of the error, or else of the more important one. */
     Moment with(Moment other) {
         Moment heavier = weight.compareTo(other.weight) >= 0 ? this : other;
-        Moment told = cry.isEmpty() == other.cry.isEmpty() ? heavier : cry.isEmpty() ? other : this;
+        Moment captioned = cry.isEmpty() == other.cry.isEmpty() ? heavier : cry.isEmpty() ? other : this;
         boolean both = !who.isEmpty() && !other.who.isEmpty();
         return new Moment(
                 Math.min(from, other.from),
                 Math.max(to, other.to),
                 heavier.weight,
-                both ? caption + "; " + other.caption : told.caption,
-                told.place,
-                told.cry,
-                both ? Stream.concat(who.stream(), other.who.stream()).toList() : told.who);
+                both ? caption + "; " + other.caption : captioned.caption,
+                captioned.place,
+                captioned.cry,
+                both ? Stream.concat(who.stream(), other.who.stream()).toList() : captioned.who);
     }
 }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A line between lanes that a partition separates.
+ * Finds the partition that a {@link LanePicture} draws as a line between its lanes, and the parties below that line.
  *
  * @param beyond the parties below the line; empty if there is no line
  * @param faults all faults that cut the network there
@@ -51,7 +51,7 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
                 .orElse(new NetworkCut(Set.of(), List.of()));
     }
 
-    /** Empty if a node or an unplaced client reaches both sides, since a line would then cross healthy links. */
+    /** The parties below a fault's line. Empty if a node reaches both sides or a client's side is unknown, since a line would then mislead. */
     private static Set<Integer> beyond(
             KeyEvents keyEvents, NodeStates.Grip grip, List<Integer> parties) {
         FilmRecords records = keyEvents.records();
@@ -60,11 +60,11 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
         if (nodes.isEmpty()) {
             return Set.of();
         }
-        Set<Integer> other = Lanes.cutFrom(grip, nodes.getFirst());
-        other.retainAll(parties);
+        Set<Integer> otherSide = Lanes.cutFrom(grip, nodes.getFirst());
+        otherSide.retainAll(parties);
         if (nodes.stream()
                 .anyMatch(node ->
-                        !other.contains(node) && !Lanes.cutFrom(grip, node).containsAll(other))) {
+                        !otherSide.contains(node) && !Lanes.cutFrom(grip, node).containsAll(otherSide))) {
             return Set.of();
         }
         for (int client : parties) {
@@ -76,13 +76,13 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
             if (records.isClient(client) && Lanes.cutFrom(grip, client).isEmpty()) {
                 if (asked.isEmpty()) {
                     return Set.of();
-                } else if (other.containsAll(asked)) {
-                    other.add(client);
+                } else if (otherSide.containsAll(asked)) {
+                    otherSide.add(client);
                 }
             }
         }
         Set<Integer> beyond = new TreeSet<>(parties);
-        beyond.removeIf(party -> other.contains(party) == other.contains(parties.getFirst()));
+        beyond.removeIf(party -> otherSide.contains(party) == otherSide.contains(parties.getFirst()));
         return Collections.unmodifiableSet(beyond);
     }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The moments at which nodes act in a story, with the messages and the parties that belong to them. */
+/** Collects the {@link Moment}s at which nodes act in a story (elections, losses, crashes, delayed messages), with their messages and parties. */
 final class NodeMoments {
     final List<Moment> moments = new ArrayList<>();
     final List<Named> named = new ArrayList<>();
@@ -51,21 +51,21 @@ final class NodeMoments {
     }
 
     private void addFeats() {
-        long free = 0;
+        long nextFreeNanos = 0;
         for (Feat feat : keyEvents.subject().feats()) {
-            Moment act = act(feat.atNanos(), feat.cause(), feat.caption());
+            Moment act = actionMoment(feat.atNanos(), feat.cause(), feat.caption());
             moments.add(new Moment(
-                    Math.min(feat.atNanos(), Math.max(act.from(), free)),
+                    Math.min(feat.atNanos(), Math.max(act.from(), nextFreeNanos)),
                     act.to(),
                     Weight.PROOF,
                     act.caption(),
                     feat.wrong()));
-            free = act.to() + 2 * Panels.NEAR;
+            nextFreeNanos = act.to() + 2 * Panels.NEAR;
         }
     }
 
-    /** From the messages that made a node act until its new state can be seen. */
-    private Moment act(long atNanos, int cause, String caption) {
+    /** The moment from the messages that made a node act until its new state can be seen. */
+    private Moment actionMoment(long atNanos, int cause, String caption) {
         List<Arrow> round = keyEvents.messages().roundBefore(cause).stream()
                 .filter(arrow -> atNanos - arrow.sentNanos() <= Moment.LONG_NANOS)
                 .toList();
@@ -76,7 +76,7 @@ final class NodeMoments {
 
     private void addAction(Claim claim) {
         NodeAction.of(claim)
-                .ifPresent(action -> moments.add(act(
+                .ifPresent(action -> moments.add(actionMoment(
                         claim.atNanos(),
                         action.cause(),
                         names(List.of(action.party())) + " " + action.does())));
@@ -94,16 +94,16 @@ final class NodeMoments {
                     .map(elected -> "takes over without " + Captions.name(elected.change()))
                     .orElse(beginsToLead(role) + " leader");
             moments.add(
-                    act(noted.atNanos(), noted.cause(), names(List.of(noted.node())) + " " + does));
+                    actionMoment(noted.atNanos(), noted.cause(), names(List.of(noted.node())) + " " + does));
         }
     }
 
-    /** A primary may have promoted itself, or have been named by a watcher or by the number of its view. */
+    /** The verb for taking the lead. A primary "becomes" leader, since it may not have been elected. */
     static String beginsToLead(Fact.Role role) {
         return role.role().equals("primary") ? "becomes" : "is elected";
     }
 
-    /** An election before the first operation matters only while an earlier leader goes on. */
+    /** Whether an election is worth a panel. One before the first operation is only if an earlier leader still goes on. */
     private boolean changesLeader(long atNanos) {
         long firstNanos =
                 keyEvents.calls().isEmpty() ? 0 : keyEvents.calls().getFirst().invokedNanos();
@@ -113,7 +113,7 @@ final class NodeMoments {
                                 && (atNanos > firstNanos || reign.toNanos() > firstNanos));
     }
 
-    /** Only the last loss of the change is drawn. */
+    /** Adds the moment at which a write was lost; of several, the last. */
     private void addLoss() {
         Optional<Moment> loss = keyEvents.claims().stream()
                 .filter(claim -> claim instanceof ReplicationClaim.Gone
@@ -127,7 +127,7 @@ final class NodeMoments {
             loss.ifPresent(moments::add);
             return;
         }
-        String cry = keyEvents.subject().kind().cry();
+        String errorWords = keyEvents.subject().kind().cry();
         if (loss.isEmpty()
                 && !moments.isEmpty()
                 && keyEvents.has(ReplicationClaim.ElectedWithout.class)) {
@@ -136,8 +136,8 @@ final class NodeMoments {
         long endNanos = records.film().endNanos();
         String inTheEnd = new Captions(keyEvents).lost(write);
         moments.add(loss.map(moment -> new Moment(
-                        moment.from(), moment.to(), Weight.PROOF, moment.caption() + ":", cry))
-                .orElse(new Moment(endNanos, endNanos, Weight.PROOF, inTheEnd, cry)));
+                        moment.from(), moment.to(), Weight.PROOF, moment.caption() + ":", errorWords))
+                .orElse(new Moment(endNanos, endNanos, Weight.PROOF, inTheEnd, errorWords)));
     }
 
     private Moment gone(ReplicationClaim.Gone gone) {
@@ -146,7 +146,7 @@ final class NodeMoments {
                 ? " drops "
                 : gone.down() ? "’s disk lacks " : " restarts without ";
         String caption = node + does + Captions.name(gone.change());
-        return act(gone.atNanos(), gone.event().cause(), caption);
+        return actionMoment(gone.atNanos(), gone.event().cause(), caption);
     }
 
     private Moment replaced(ReplicationClaim.Replaced replaced) {
@@ -155,7 +155,7 @@ final class NodeMoments {
                 + Captions.brief(replaced.held().value().text()) + " with "
                 + replaced.by().client().owner().name() + "’s "
                 + Captions.brief(replaced.by().value().text());
-        return act(replaced.atNanos(), TraceEvent.NO_INPUT, caption);
+        return actionMoment(replaced.atNanos(), TraceEvent.NO_INPUT, caption);
     }
 
     private void addMessages(Claim claim) {
@@ -215,7 +215,7 @@ final class NodeMoments {
         moments.add(Moment.at(cut.atNanos(), Weight.MESSAGE, name));
     }
 
-    /** A party that a caption names needs a lane. */
+    /** The names for a caption. It also records these parties, since they need a lane. */
     private String names(List<NodeId> nodes) {
         nodes.forEach(node -> parties.add(records.party(node)));
         return nodes.size() > 2

@@ -21,12 +21,12 @@ import java.util.Map;
 
 /** Replaces the {@link Styles} of a drawing by paints, for files that have no style sheet. */
 public final class Paints {
-    private static final double FAULT = 7;
-    private static final double STRIPE = 5;
+    private static final double FAULT_HEIGHT = 7;
+    private static final double STRIPE_WIDTH = 5;
     private static final Paint PAPER = fill(Role.PAPER);
 
     /** The paints of a mark, the lowest first. */
-    private static final Map<Style, List<Paint>> MARKS = Map.ofEntries(
+    private static final Map<Style, List<Paint>> PAINTS_BY_STYLE = Map.ofEntries(
             entry(Styles.GROUND, fill(Role.PANEL)),
             entry(Styles.GRID, new Paint(Role.GRID, Pen.THIN)),
             entry(Styles.LANE, new Paint(Role.FAINT, Pen.THIN)),
@@ -48,8 +48,8 @@ public final class Paints {
             entry(Styles.ORDER, new Paint(Role.VIOLATION, Pen.DASHED)));
 
     /** The heights of level lines that are thicker than any pen. */
-    private static final Map<Style, Double> BANDS =
-            Map.of(Styles.ANSWERS, 9.0, Styles.WRONG, 18.0, Styles.FAULT, FAULT);
+    private static final Map<Style, Double> BAND_HEIGHTS =
+            Map.of(Styles.ANSWERS, 9.0, Styles.WRONG, 18.0, Styles.FAULT, FAULT_HEIGHT);
 
     private final List<Mark> marks = new ArrayList<>();
     private final List<Text> texts = new ArrayList<>();
@@ -78,7 +78,7 @@ public final class Paints {
             return;
         }
         Mark.Simple shape = mark instanceof Mark.Lines lines ? outline(lines) : mark;
-        MARKS.getOrDefault(mark.style(), List.of())
+        PAINTS_BY_STYLE.getOrDefault(mark.style(), List.of())
                 .forEach(paint -> marks.add(Marks.styled(shape, paint)));
     }
 
@@ -91,7 +91,7 @@ public final class Paints {
                             .toList(),
                     true);
         }
-        double height = BANDS.getOrDefault(mark.style(), 0.0);
+        double height = BAND_HEIGHTS.getOrDefault(mark.style(), 0.0);
         List<Box> bands = mark.lines().stream()
                 .map(line ->
                         new Box(line.x(), line.y() - height / 2, line.endX() - line.x(), height))
@@ -102,12 +102,12 @@ public final class Paints {
     /** The corners of slanted stripes, as far as a picture reaches. */
     private static List<Position> stripes(Segment line) {
         List<Position> corners = new ArrayList<>();
-        double end = Math.min(line.endX(), StoryDiagram.WIDE) - 2 * STRIPE;
-        for (double x = Math.max(0, line.x()); x <= end; x += 2 * STRIPE + 1) {
-            corners.add(new Position(x, line.y() + FAULT / 2));
-            corners.add(new Position(x + STRIPE, line.y() - FAULT / 2));
-            corners.add(new Position(x + 2 * STRIPE, line.y() - FAULT / 2));
-            corners.add(new Position(x + STRIPE, line.y() + FAULT / 2));
+        double end = Math.min(line.endX(), StoryDiagram.WIDE) - 2 * STRIPE_WIDTH;
+        for (double x = Math.max(0, line.x()); x <= end; x += 2 * STRIPE_WIDTH + 1) {
+            corners.add(new Position(x, line.y() + FAULT_HEIGHT / 2));
+            corners.add(new Position(x + STRIPE_WIDTH, line.y() - FAULT_HEIGHT / 2));
+            corners.add(new Position(x + 2 * STRIPE_WIDTH, line.y() - FAULT_HEIGHT / 2));
+            corners.add(new Position(x + STRIPE_WIDTH, line.y() + FAULT_HEIGHT / 2));
         }
         return corners;
     }

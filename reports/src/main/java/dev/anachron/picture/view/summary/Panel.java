@@ -1,7 +1,7 @@
 package dev.anachron.picture.view.summary;
 
 /**
- * An enlarged moment.
+ * A short stretch of a run that a {@link LanePicture} enlarges, with its caption.
  *
  * @param atNanos the time of its main event
  * @param caption the event

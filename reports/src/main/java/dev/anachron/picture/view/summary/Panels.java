@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Chooses the few moments that tell a story. The picture omits the time between them. */
+/**
+ * Chooses the few {@link Panel}s of a {@link LanePicture}. It makes moments of the story's operations, adds those of
+ * the nodes, merges close ones, and drops the least important until they fit.
+ */
 final class Panels {
     static final int AT_MOST = 4;
 
@@ -20,9 +23,9 @@ final class Panels {
     static final long NEAR = SimTime.MILLI;
 
     /** Moments closer than this share a panel if there are too many. */
-    private static final long APART = 12 * SimTime.MILLI;
+    private static final long MERGE_NANOS = 12 * SimTime.MILLI;
 
-    private static final long SHORTEST = 2 * SimTime.MILLI;
+    private static final long MIN_PANEL_NANOS = 2 * SimTime.MILLI;
 
     /** The labels of this many operations fit side by side, into all panels together. */
     private static final int OPERATIONS_ACROSS = 16;
@@ -43,10 +46,10 @@ final class Panels {
                         calls <= Math.min(OPERATIONS_IN_ONE, OPERATIONS_ACROSS / panels.size()));
     }
 
-    static List<Panel> of(KeyEvents keyEvents, List<Moment> ofNodes) {
-        List<Moment> all = new ArrayList<>(ofNodes);
+    static List<Panel> of(KeyEvents keyEvents, List<Moment> nodeMoments) {
+        List<Moment> all = new ArrayList<>(nodeMoments);
         if (keyEvents.subject().feats().isEmpty()) {
-            keyEvents.calls().forEach(call -> all.addAll(moments(keyEvents, call, ofNodes)));
+            keyEvents.calls().forEach(call -> all.addAll(moments(keyEvents, call, nodeMoments)));
         }
         all.sort(Comparator.comparingLong(Moment::from).thenComparingLong(Moment::to));
         List<Moment> moments = merged(all);
@@ -61,7 +64,7 @@ final class Panels {
     private static void omitOne(List<Moment> moments) {
         Moment least = Collections.min(moments, Comparator.comparing(Moment::weight));
         int near = nearest(moments);
-        if (least.weight() != Weight.EXTRA && gap(moments, near) <= APART) {
+        if (least.weight() != Weight.EXTRA && gap(moments, near) <= MERGE_NANOS) {
             moments.set(near, moments.get(near).with(moments.remove(near + 1)));
         } else {
             moments.remove(least);
@@ -92,11 +95,11 @@ final class Panels {
         return moments.get(after + 1).from() - moments.get(after).to();
     }
 
-    /** Margins end halfway to the next panel, so that no event is shown twice. */
+    /** The panel for a moment, with margins that end halfway to the next one, so that no event is shown twice. */
     private static Panel panel(List<Moment> moments, int index, long endNanos) {
         Moment moment = moments.get(index);
         long length = moment.to() - moment.from();
-        long margin = Math.max(length / 12, Math.max(NEAR / 4, (SHORTEST - length) / 2));
+        long margin = Math.max(length / 12, Math.max(NEAR / 4, (MIN_PANEL_NANOS - length) / 2));
         long before = index == 0 ? moment.from() : gap(moments, index - 1) / 2;
         long after = index + 1 == moments.size()
                 ? Math.max(0, endNanos - moment.to())
@@ -113,42 +116,42 @@ final class Panels {
 
     /** An operation as a whole, or the beginning and the end of a long one. */
     private static List<Moment> moments(
-            KeyEvents keyEvents, DrawnOperation call, List<Moment> ofNodes) {
+            KeyEvents keyEvents, DrawnOperation call, List<Moment> nodeMoments) {
         PictureSubject subject = keyEvents.subject();
         Captions captions = new Captions(keyEvents);
         Weight weight = subject.isAbout(call) ? Weight.PROOF : Weight.STEP;
         boolean wrong = call.id() == subject.wrong() && subject.kind() != PictureSubject.Kind.LOST;
-        String cry = wrong && call.ok() ? subject.kind().cry() : "";
+        String errorWords = wrong && call.ok() ? subject.kind().cry() : "";
         long from = call.invokedNanos();
         long to = call.returnedNanos();
         List<String> who =
                 call.isTransaction() ? List.of(keyEvents.records().name(call.client())) : List.of();
         if (subject.isTypical()
                 || to - from <= Moment.LONG_NANOS
-                || isOnlyDistant(keyEvents, call, ofNodes)) {
+                || isOnlyDistant(keyEvents, call, nodeMoments)) {
             String place = captions.place(call)
                     + (subject.isTypical() ? " in " + SimTime.length(to - from) : "");
-            return List.of(new Moment(from, to, weight, captions.of(call), place, cry, who));
+            return List.of(new Moment(from, to, weight, captions.of(call), place, errorWords, who));
         }
-        long answer = flightNanos(keyEvents, keyEvents.messages().answer(call));
+        long answerNanos = flightNanos(keyEvents, keyEvents.messages().answer(call));
         if (call.locks()) {
-            return List.of(new Moment(to - answer, to + answer, weight, captions.of(call), cry));
+            return List.of(new Moment(to - answerNanos, to + answerNanos, weight, captions.of(call), errorWords));
         }
         Optional<Arrow> lastAttempt = keyEvents.messages().lastAttempt(call);
         Optional<Long> retry =
                 lastAttempt.map(Arrow::sentNanos).filter(sent -> to - sent <= Moment.LONG_NANOS);
         Moment end = new Moment(
-                retry.orElse(to - answer),
+                retry.orElse(to - answerNanos),
                 to,
                 call.ok() || wrong ? weight : Weight.EXTRA,
                 captions.of(call),
                 captions.place(call),
-                cry,
+                errorWords,
                 who);
         Optional<Arrow> first = keyEvents.messages().requests(call).stream().findFirst();
-        long request = flightNanos(keyEvents, first);
-        Weight ofStart = wrong ? Weight.DECISION : Weight.STEP;
-        Moment start = new Moment(from, from + request + NEAR, ofStart, captions.asking(call), "");
+        long requestNanos = flightNanos(keyEvents, first);
+        Weight startWeight = wrong ? Weight.DECISION : Weight.STEP;
+        Moment start = new Moment(from, from + requestNanos + NEAR, startWeight, captions.asking(call), "");
         boolean endsAfterError =
                 keyEvents.wrong().filter(error -> error.returnedNanos() < to).isPresent();
         if (weight != Weight.PROOF && endsAfterError) {
@@ -165,19 +168,19 @@ final class Panels {
             long arrived = sent + flightNanos(keyEvents, again);
             return List.of(
                     new Moment(start.from(), start.to(), Weight.EXTRA, start.caption(), ""),
-                    new Moment(sent, arrived + NEAR, ofStart, start.caption() + " again", ""),
+                    new Moment(sent, arrived + NEAR, startWeight, start.caption() + " again", ""),
                     end);
         }
         // Earlier attempts matter only if the story tells of that time.
-        boolean told = keyEvents.claims().isEmpty()
+        boolean inStory = keyEvents.claims().isEmpty()
                 || keyEvents.claims().stream()
                         .anyMatch(claim -> claim.atNanos() >= from && claim.atNanos() < end.from());
-        return retry.isPresent() && !told ? List.of(end) : List.of(start, end);
+        return retry.isPresent() && !inStory ? List.of(end) : List.of(start, end);
     }
 
     /** Whether an operation's messages travel for most of its time, and the story has no other step meanwhile. */
     private static boolean isOnlyDistant(
-            KeyEvents keyEvents, DrawnOperation call, List<Moment> ofNodes) {
+            KeyEvents keyEvents, DrawnOperation call, List<Moment> nodeMoments) {
         long travelNanos = keyEvents.messages().chain(call).stream()
                 .mapToLong(NamedMessages::nanos)
                 .sum();
@@ -185,7 +188,7 @@ final class Panels {
                 && keyEvents.calls().stream()
                         .noneMatch(operation -> operation.id() != call.id()
                                 && call.meets(operation.invokedNanos(), operation.returnedNanos()))
-                && ofNodes.stream()
+                && nodeMoments.stream()
                         .noneMatch(moment -> moment.weight().compareTo(Weight.STEP) > 0
                                 && call.meets(moment.from(), moment.to()));
     }

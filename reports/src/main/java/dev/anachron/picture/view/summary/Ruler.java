@@ -26,7 +26,7 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
     /** The greatest distance of a name from its fault. */
     private static final double NAME_REACH = 320;
 
-    /** Among more faults, a name keeps clear of those of other types, or it would seem to name them. */
+    /** With more faults than this, a label must not stand above a fault of another type, which it would seem to name. */
     private static final int FEW_FAULTS = 2;
 
     private static final String GAP = "\u00a0\u00a0";
@@ -34,10 +34,10 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
     static final double FAULT_Y = 18;
 
     /** A little more than the thickness of a fault's stripes. */
-    private static final int STEP = 8;
+    private static final int STRIPE_SPACING = 8;
 
     /** Marks closer than this are drawn as one. */
-    private static final double NEAR = 2;
+    private static final double MERGE_DISTANCE = 2;
 
     private static final int TICKS = 6;
 
@@ -63,16 +63,16 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
 
     /** Draws faults above everything else, with as many names as there is space for. The first faults get that space first. */
     void drawFaults(List<Film.Fault> faults) {
-        BitSet upper = new BitSet();
-        BitSet all = new BitSet();
+        BitSet upperRowPixels = new BitSet();
+        BitSet faultPixels = new BitSet();
         for (Film.Fault fault : faults) {
             // Stripes that touch would look like one fault, so the later one is set lower.
-            boolean free = upper.get(from(fault), to(fault) + STEP).isEmpty();
+            boolean free = upperRowPixels.get(from(fault), to(fault) + STRIPE_SPACING).isEmpty();
             if (free) {
-                upper.set(from(fault), to(fault) + STEP);
+                upperRowPixels.set(from(fault), to(fault) + STRIPE_SPACING);
             }
-            all.set(from(fault), to(fault) + 1);
-            drawFault(fault, free ? FAULT_Y : FAULT_Y + STEP);
+            faultPixels.set(from(fault), to(fault) + 1);
+            drawFault(fault, free ? FAULT_Y : FAULT_Y + STRIPE_SPACING);
         }
         if (faults.size() <= FEW_FAULTS) {
             // Names that stand side by side would read as one.
@@ -86,9 +86,9 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
         }
         // Faults that overlap share a label, since it is above all of them.
         Map<Integer, List<Film.Fault>> byStart =
-                Grouping.by(faults.stream(), fault -> all.previousClearBit(from(fault)) + 1);
+                Grouping.by(faults.stream(), fault -> faultPixels.previousClearBit(from(fault)) + 1);
         byStart.forEach((start, overlapping) -> {
-            int end = all.nextClearBit(start);
+            int end = faultPixels.nextClearBit(start);
             List<FaultType> types =
                     overlapping.stream().map(Film.Fault::type).distinct().toList();
             BitSet others = new BitSet();
@@ -101,7 +101,7 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
             drawNames(
                     overlapping,
                     (start + end) / 2.0,
-                    new Label.Reach((end - start) / 2.0 + STEP, 0, room),
+                    new Label.Reach((end - start) / 2.0 + STRIPE_SPACING, 0, room),
                     GAP);
         });
     }
@@ -141,7 +141,7 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
                 calls.stream().mapToLong(DrawnOperation::returnedNanos).sorted().toArray();
         for (long end : ends) {
             double x = x(end);
-            boolean joins = !marks.isEmpty() && x - marks.getLast().endX() <= NEAR;
+            boolean joins = !marks.isEmpty() && x - marks.getLast().endX() <= MERGE_DISTANCE;
             marks.add(Segment.level(joins ? marks.removeLast().x() : x, x + 1, y));
         }
         canvas.add(new Mark.Lines(style, marks));

@@ -34,7 +34,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Draws the state of each party during the panels, as a bar with text. */
+/**
+ * Draws what lies on the lanes of a {@link LanePicture} within each panel: bars with text for values, leaderships,
+ * locks and transactions, stripes for stops and partitions, and notes on failed requests.
+ */
 final class StateBars {
 
     private final FilmRecords records;
@@ -42,7 +45,7 @@ final class StateBars {
     private final Canvas canvas;
     private final BrokenTimeAxis axis;
     private final Lanes lanes;
-    private final double half;
+    private final double halfHeight;
     private final List<MissingCopy> missing;
 
     /** Maps each party to the stretches of its lane that are covered. */
@@ -78,13 +81,13 @@ final class StateBars {
         }
     }
 
-    StateBars(KeyEvents keyEvents, Canvas canvas, BrokenTimeAxis axis, Lanes lanes, double half) {
+    StateBars(KeyEvents keyEvents, Canvas canvas, BrokenTimeAxis axis, Lanes lanes, double halfHeight) {
         this.records = keyEvents.records();
         this.keyEvents = keyEvents;
         this.canvas = canvas;
         this.axis = axis;
         this.lanes = lanes;
-        this.half = half;
+        this.halfHeight = halfHeight;
         this.missing = MissingCopy.of(keyEvents);
     }
 
@@ -125,12 +128,12 @@ final class StateBars {
     double edge(int party, double x) {
         return covered.getOrDefault(party, List.of()).stream()
                         .anyMatch(bar -> bar.x() - 1 <= x && x <= bar.x() + bar.width() + 1)
-                ? half
+                ? halfHeight
                 : 0;
     }
 
     private void box(int party, Style style, double from, double to, String title) {
-        Box box = new Box(from, lanes.y(party) - half, Math.max(1, to - from), 2 * half);
+        Box box = new Box(from, lanes.y(party) - halfHeight, Math.max(1, to - from), 2 * halfHeight);
         covered.computeIfAbsent(party, _ -> new ArrayList<>()).add(box);
         canvas.box(style, box, title);
         canvas.keepClear(box);
@@ -140,7 +143,7 @@ final class StateBars {
     private void drawStops(int panel, int party) {
         Panel shown = axis.panels().get(panel);
         for (Stop stop : records.stops(party)) {
-            if (acts(stop, shown.fromNanos(), shown.toNanos())) {
+            if (overlaps(stop, shown.fromNanos(), shown.toNanos())) {
                 double from = axis.x(panel, stop.fromNanos());
                 double to = axis.x(panel, stop.toNanos());
                 Ruler.drawStripes(canvas, Segment.level(from, to, lanes.y(party)), "");
@@ -166,9 +169,9 @@ final class StateBars {
                 .forEach(processes -> {
                     double x = axis.x(panel, processes.atNanos());
                     double y = lanes.y(party);
-                    Ruler.drawStripes(canvas, Segment.level(x - half, x + half, y), "");
+                    Ruler.drawStripes(canvas, Segment.level(x - halfHeight, x + halfHeight, y), "");
                     Label.Reach reach = Label.Reach.NEARBY;
-                    canvas.label(Styles.NOTE, Anchor.MIDDLE, x, y - half, reach, "crash", "");
+                    canvas.label(Styles.NOTE, Anchor.MIDDLE, x, y - halfHeight, reach, "crash", "");
                 });
     }
 
@@ -196,18 +199,19 @@ final class StateBars {
     private void drawBars(int panel, int party) {
         Panel shown = axis.panels().get(panel);
         List<Held> held = records.held(party, keyEvents.key(), shown.fromNanos(), shown.toNanos());
-        List<Long> cuts = new ArrayList<>(cuts(shown, party, held));
-        for (int i = 0, next = 1; next < cuts.size(); i = next++) {
-            long from = cuts.get(i);
-            State state = state(party, held, from, cuts.get(next));
-            boolean stopped = isStopped(party, from, cuts.get(next));
-            while (next + 1 < cuts.size()
-                    && stopped == isStopped(party, cuts.get(next), cuts.get(next + 1))
-                    && state.equals(state(party, held, cuts.get(next), cuts.get(next + 1)))) {
+        List<Long> changeNanos = new ArrayList<>(stateChanges(shown, party, held));
+        // Neighbouring stretches with the same state share one bar.
+        for (int i = 0, next = 1; next < changeNanos.size(); i = next++) {
+            long from = changeNanos.get(i);
+            State state = state(party, held, from, changeNanos.get(next));
+            boolean stopped = isStopped(party, from, changeNanos.get(next));
+            while (next + 1 < changeNanos.size()
+                    && stopped == isStopped(party, changeNanos.get(next), changeNanos.get(next + 1))
+                    && state.equals(state(party, held, changeNanos.get(next), changeNanos.get(next + 1)))) {
                 next++;
             }
             if (state.standing() != Standing.NONE) {
-                drawBar(state, panel, party, from, cuts.get(next));
+                drawBar(state, panel, party, from, changeNanos.get(next));
             }
         }
     }
@@ -257,23 +261,23 @@ final class StateBars {
         }
     }
 
-    private SortedSet<Long> cuts(Panel panel, int party, List<Held> held) {
-        SortedSet<Long> cuts = new TreeSet<>(List.of(panel.fromNanos(), panel.toNanos()));
-        held.forEach(holding -> cuts.addAll(List.of(holding.fromNanos(), holding.toNanos())));
+    private SortedSet<Long> stateChanges(Panel panel, int party, List<Held> held) {
+        SortedSet<Long> changeNanos = new TreeSet<>(List.of(panel.fromNanos(), panel.toNanos()));
+        held.forEach(holding -> changeNanos.addAll(List.of(holding.fromNanos(), holding.toNanos())));
         missing(party)
-                .ifPresent(copy -> cuts.addAll(List.of(copy.atNanos(), copy.appendedNanos())));
-        keyEvents.subject().feats().forEach(feat -> cuts.add(feat.atNanos()));
+                .ifPresent(copy -> changeNanos.addAll(List.of(copy.atNanos(), copy.appendedNanos())));
+        keyEvents.subject().feats().forEach(feat -> changeNanos.add(feat.atNanos()));
         for (Film.Reign reign : records.reigns(party)) {
-            cuts.addAll(List.of(reign.fromNanos(), reign.toNanos(), reign.outvotedNanos()));
+            changeNanos.addAll(List.of(reign.fromNanos(), reign.toNanos(), reign.outvotedNanos()));
         }
         records.stops(party)
-                .forEach(stop -> cuts.addAll(List.of(stop.fromNanos(), stop.toNanos())));
+                .forEach(stop -> changeNanos.addAll(List.of(stop.fromNanos(), stop.toNanos())));
         for (Film.Tenure tenure : records.tenures(party)) {
-            cuts.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
+            changeNanos.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
         }
 
-        cuts.removeIf(at -> !panel.has(at));
-        return cuts;
+        changeNanos.removeIf(at -> !panel.has(at));
+        return changeNanos;
     }
 
     /** Whether the picture has a read and a write, and none of its operations shows where this value comes from. */
@@ -307,11 +311,11 @@ final class StateBars {
         String value = now.map(keyEvents::item).orElse("");
         // In a story about clients that compete for a lock, the service's own leader would be taken
         // for its holder.
-        boolean ofLock = !keyEvents.calls().isEmpty()
+        boolean aboutLock = !keyEvents.calls().isEmpty()
                 && keyEvents.calls().stream().allMatch(DrawnOperation::locks)
                 && keyEvents.subject().feats().stream()
                         .allMatch(decision -> records.isClient(records.party(decision.node())));
-        for (Film.Reign reign : ofLock ? List.<Film.Reign>of() : records.reigns(party)) {
+        for (Film.Reign reign : aboutLock ? List.<Film.Reign>of() : records.reigns(party)) {
             if (reign.fromNanos() <= at && reign.toNanos() > at) {
                 Standing standing =
                         reign.outvotedNanos() <= at ? Standing.BELIEVES : Standing.LEADS;
@@ -349,10 +353,7 @@ final class StateBars {
         return missing.stream().filter(copy -> copy.party() == party).findFirst();
     }
 
-    /**
-     * Whether a node without the newest value was asked. Followers always lag behind a leader, so
-     * their values matter only then.
-     */
+    /** Whether a node's value is worth showing. If there are leaders, only that of a node which served a drawn request is, since followers always lag. */
     private boolean wasAsked(int party, long atNanos) {
         int panel = axis.panel(atNanos);
         return records.film().reigns().isEmpty()
@@ -389,10 +390,10 @@ final class StateBars {
     }
 
     private boolean isStopped(int party, long fromNanos, long toNanos) {
-        return records.stops(party).stream().anyMatch(stop -> acts(stop, fromNanos, toNanos));
+        return records.stops(party).stream().anyMatch(stop -> overlaps(stop, fromNanos, toNanos));
     }
 
-    private static boolean acts(Stop stop, long fromNanos, long toNanos) {
+    private static boolean overlaps(Stop stop, long fromNanos, long toNanos) {
         return stop.fromNanos() < toNanos && stop.toNanos() > fromNanos;
     }
 

@@ -18,24 +18,22 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The whole run in a few lines: the answers to clients, the wrong ones among them, and the faults.
- */
+/** Draws the whole run as one strip over time: the faults, and below them a tick for each answer to some clients, with the wrong ones marked. */
 final class Strip {
 
-    private static final double TALL = 18;
-    private static final double FIRST = 26;
+    private static final double ANSWERS_HEIGHT = 18;
+    private static final double ANSWERS_TOP = 26;
 
     /** The height of a picture without text. */
     static final double BARE = 28;
 
     private static final int NAMES_AT_MOST = 2;
-    private static final int FEW = 2;
+    private static final int FEW_OPERATIONS = 2;
     private static final Interval WHOLE_RUN = Measuring.WHOLE_RUN.window();
 
     private final FilmRecords records;
     private final PictureSubject subject;
-    private final List<DrawnOperation> shown;
+    private final List<DrawnOperation> storyCalls;
     private final Canvas canvas;
     private final double left;
     private final double right;
@@ -45,13 +43,13 @@ final class Strip {
     Strip(
             FilmRecords records,
             PictureSubject subject,
-            List<DrawnOperation> shown,
+            List<DrawnOperation> storyCalls,
             Canvas canvas,
             double left,
             double right) {
         this.records = records;
         this.subject = subject;
-        this.shown = shown;
+        this.storyCalls = storyCalls;
         this.canvas = canvas;
         this.left = left;
         this.right = right;
@@ -59,14 +57,11 @@ final class Strip {
         this.clients = clients();
     }
 
-    /**
-     * The clients with wrong answers; if there are none, the client of the first operation in the
-     * story.
-     */
+    /** The clients with wrong answers; if there are none, the client of the first operation in the story. */
     private List<String> clients() {
         List<String> wronged = Stream.concat(
                         records.call(subject.wrong()).stream(),
-                        records.calls().stream().filter(this::wrong))
+                        records.calls().stream().filter(this::isWrong))
                 .map(call -> records.name(call.client()))
                 .distinct()
                 .sorted()
@@ -74,18 +69,18 @@ final class Strip {
         if (!wronged.isEmpty()) {
             return wronged;
         }
-        // A client that only looks at the end would make the run seem empty.
-        boolean busy = !shown.isEmpty()
+        // A client that only reads at the end would make the run seem empty.
+        boolean busy = !storyCalls.isEmpty()
                 && records.calls().stream()
                                 .filter(operation ->
-                                        operation.client() == shown.getFirst().client())
+                                        operation.client() == storyCalls.getFirst().client())
                                 .count()
-                        > FEW;
-        List<DrawnOperation> all = busy ? shown.subList(0, 1) : records.calls();
+                        > FEW_OPERATIONS;
+        List<DrawnOperation> all = busy ? storyCalls.subList(0, 1) : records.calls();
         return all.stream().map(call -> records.name(call.client())).distinct().toList();
     }
 
-    private boolean wrong(DrawnOperation call) {
+    private boolean isWrong(DrawnOperation call) {
         return switch (subject.kind()) {
             case NOTHING -> false;
             // Only the longest wait, and the transaction that shows the contradiction.
@@ -99,21 +94,21 @@ final class Strip {
     }
 
     double bottom() {
-        return FIRST + TALL;
+        return ANSWERS_TOP + ANSWERS_HEIGHT;
     }
 
-    /** The faults of the story come first, since there may be no room for the names of all. */
-    void draw(Predicate<Film.Fault> told, Interval window) {
+    /** Draws the strip. The story's faults are labelled first, since there may be no room for all names. */
+    void draw(Predicate<Film.Fault> isInStory, Interval window) {
         // Stale reads are counted in the measuring window, and other errors in the whole run.
         Interval counted = subject.kind() == PictureSubject.Kind.OLD
                         && records.calls().stream()
-                                .anyMatch(operation -> wrong(operation)
+                                .anyMatch(operation -> isWrong(operation)
                                         && window.contains(operation.invokedNanos()))
                 ? window
                 : WHOLE_RUN;
         String key = counted.equals(WHOLE_RUN) ? "each tick is an answer" : "only measured answers";
         ruler.drawFaults(records.faults().stream()
-                .sorted(Comparator.comparing(fault -> !told.test(fault)))
+                .sorted(Comparator.comparing(fault -> !isInStory.test(fault)))
                 .toList());
         drawAnswers(bottom(), counted);
         ruler.drawAxis(bottom() + 14);
@@ -131,15 +126,15 @@ final class Strip {
 
     private List<DrawnOperation> drawMarks(double bottom, Interval counted) {
         ruler.drawLine(bottom);
-        List<DrawnOperation> own = records.allOf(Set.copyOf(clients)).stream()
+        List<DrawnOperation> ofClients = records.allOf(Set.copyOf(clients)).stream()
                 .filter(operation -> counted.contains(Math.max(0, operation.invokedNanos())))
                 .toList();
-        List<DrawnOperation> good = own.stream()
-                .filter(operation -> operation.ok() && !wrong(operation))
+        List<DrawnOperation> good = ofClients.stream()
+                .filter(operation -> operation.ok() && !isWrong(operation))
                 .toList();
-        ruler.drawMarks(Styles.ANSWERS, good, bottom - TALL / 4);
-        List<DrawnOperation> wrong = own.stream().filter(this::wrong).toList();
-        ruler.drawMarks(Styles.WRONG, wrong, bottom - TALL / 2);
+        ruler.drawMarks(Styles.ANSWERS, good, bottom - ANSWERS_HEIGHT / 4);
+        List<DrawnOperation> wrong = ofClients.stream().filter(this::isWrong).toList();
+        ruler.drawMarks(Styles.WRONG, wrong, bottom - ANSWERS_HEIGHT / 2);
         return wrong;
     }
 
@@ -202,7 +197,7 @@ final class Strip {
                 : wait.refused() ? "failed" : "no result";
         double half = Styles.BOLD.width(text) / 2 + 5;
         boolean inside = to - from > 2 * half;
-        canvas.box(Styles.WRONG, new Box(from, bottom - TALL, to - from, TALL), "");
+        canvas.box(Styles.WRONG, new Box(from, bottom - ANSWERS_HEIGHT, to - from, ANSWERS_HEIGHT), "");
         double middle = inside ? (from + to) / 2 : to + half > right ? from - half : to + half;
         TextStyle look = inside ? Styles.INVERSE : Styles.BOLD.and(Styles.ERROR);
         canvas.text(look, Anchor.MIDDLE, middle, bottom - 4.5, text);

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A line for each node whose clock was wrong, with the error of the clock. */
+/** Draws the errors of clocks over time: a line for each node whose clock was wrong. */
 public final class ClockErrorChart extends Chart {
     /** The error of a clock at a true instant; positive if it was ahead. */
     private record Offset(long atNanos, long aheadNanos) {}
@@ -60,14 +60,14 @@ public final class ClockErrorChart extends Chart {
 
     @Override
     public Figure draw(Judged judged) {
-        List<Clocks> wrong = wrong(judged.run());
+        List<Clocks> wrong = wrongClocks(judged.run());
         LongSummaryStatistics ahead = wrong.stream()
                 .flatMap(Clocks::all)
                 .mapToLong(Offset::aheadNanos)
                 .summaryStatistics();
         long least = Math.min(0, ahead.getMin());
         long most = Math.max(0, ahead.getMax());
-        double room = Math.max(SimTime.toMillis(most - least) * 0.12, 0.001);
+        double margin = Math.max(SimTime.toMillis(most - least) * 0.12, 0.001);
         return OverTime.figure(
                 judged.run(),
                 heading(judged, wrong),
@@ -75,12 +75,12 @@ public final class ClockErrorChart extends Chart {
                         "ahead of true time",
                         "ms",
                         Scale.LINEAR,
-                        SimTime.toMillis(least) - room,
-                        SimTime.toMillis(most) + room),
+                        SimTime.toMillis(least) - margin,
+                        SimTime.toMillis(most) + margin),
                 series(judged.setup().cluster().nodes(), wrong));
     }
 
-    private static List<Clocks> wrong(Run run) {
+    private static List<Clocks> wrongClocks(Run run) {
         var changes =
                 new TreeMap<>(Grouping.by(run.trace().of(ClockChanged.class), ClockChanged::node));
         List<Clocks> wrong = new ArrayList<>();
@@ -95,19 +95,19 @@ public final class ClockErrorChart extends Chart {
     private static List<Offset> corners(
             List<ClockChanged> changes, Function<ClockChanged, ClockLine> clock, long endNanos) {
         List<Offset> corners = new ArrayList<>();
-        ClockLine shown = ClockLine.TRUE;
-        add(corners, 0, shown);
+        ClockLine clockLine = ClockLine.TRUE;
+        add(corners, 0, clockLine);
         for (ClockChanged changed : changes) {
-            add(corners, changed.atNanos(), shown);
-            shown = clock.apply(changed);
-            add(corners, changed.atNanos(), shown);
+            add(corners, changed.atNanos(), clockLine);
+            clockLine = clock.apply(changed);
+            add(corners, changed.atNanos(), clockLine);
         }
-        add(corners, endNanos, shown);
+        add(corners, endNanos, clockLine);
         return corners;
     }
 
-    private static void add(List<Offset> corners, long atNanos, ClockLine shown) {
-        Offset next = new Offset(atNanos, shown.errorAt(atNanos));
+    private static void add(List<Offset> corners, long atNanos, ClockLine clockLine) {
+        Offset next = new Offset(atNanos, clockLine.errorAt(atNanos));
         if (corners.isEmpty() || !corners.getLast().equals(next)) {
             corners.add(next);
         }

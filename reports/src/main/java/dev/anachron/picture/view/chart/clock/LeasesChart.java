@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A lane for each lease, with bars for the times in which its holder relied on it. */
+/** Draws a lane for each lease, with bars for the times in which its holder relied on it. Time beyond the lease's true end is a violation. */
 public final class LeasesChart extends Chart {
     private record Name(NodeId holder, String what) implements Comparable<Name> {
         @Override
@@ -91,7 +91,7 @@ public final class LeasesChart extends Chart {
     public Figure draw(Judged judged) {
         Run run = judged.run();
         Map<Name, List<Held>> leases = leases(run);
-        List<Span> rightful = new ArrayList<>();
+        List<Span> validSpans = new ArrayList<>();
         List<Span> longer = new ArrayList<>();
         List<Span> shorter = new ArrayList<>();
         List<Span> unknown = new ArrayList<>();
@@ -99,7 +99,7 @@ public final class LeasesChart extends Chart {
         for (List<Held> all : leases.values()) {
             for (Held held : all) {
                 long until = Math.min(held.rightfulNanos(), held.untilNanos());
-                rightful.add(OverTime.span(lane, held.fromNanos(), until, ""));
+                validSpans.add(OverTime.span(lane, held.fromNanos(), until, ""));
                 if (held.untilNanos() > until) {
                     longer.add(OverTime.span(lane, until, held.untilNanos(), ""));
                 } else if (held.rightfulNanos() > until) {
@@ -115,7 +115,7 @@ public final class LeasesChart extends Chart {
             lane++;
         }
         List<Series> series = new ArrayList<>();
-        series.add(new Series.Spans("relied on", Role.LEADER, Series.Height.FULL, rightful));
+        series.add(new Series.Spans("relied on", Role.LEADER, Series.Height.FULL, validSpans));
         series.addAll(Series.withMarks(
                 new Series.Spans(
                         "longer than it lasts", Role.VIOLATION, Series.Height.FULL, longer),
@@ -163,7 +163,7 @@ public final class LeasesChart extends Chart {
             if (((Fact.Served) answer.fact()).how() instanceof Fact.Served.UnderLease) {
                 leases.forEach((name, all) -> {
                     if (name.holder().equals(answer.node()) && !backing.contains(name)) {
-                        extend(all, answer.atNanos(), run.states());
+                        extendToUse(all, answer.atNanos(), run.states());
                     }
                 });
             }
@@ -198,8 +198,8 @@ public final class LeasesChart extends Chart {
         return lanes;
     }
 
-    /** A use belongs to the last lease before it, unless a renewal may have gone unrecorded. */
-    private static void extend(List<Held> all, long usedNanos, States states) {
+    /** Extends the last lease before a use up to that use, unless a renewal in between may have gone unrecorded. */
+    private static void extendToUse(List<Held> all, long usedNanos, States states) {
         int last = BinarySearch.firstIndex(all, held -> held.fromNanos() > usedNanos) - 1;
         if (last >= 0
                 && !all.get(last).lasts(usedNanos)
@@ -211,9 +211,9 @@ public final class LeasesChart extends Chart {
     private static Held held(Leased leased, NodeState.Lease lease, Clocks clocks) {
         boolean wall = lease.byWallClock();
         long at = leased.atNanos();
-        long left = Math.max(0, lease.untilNanos() - clocks.shown(leased.node(), wall, at));
-        long ends = clocks.whenShows(leased.node(), wall, lease.untilNanos(), at);
-        return new Held(at, SimTime.plus(at, left), ends);
+        long remainingNanos = Math.max(0, lease.untilNanos() - clocks.shown(leased.node(), wall, at));
+        long believedEndNanos = clocks.whenShows(leased.node(), wall, lease.untilNanos(), at);
+        return new Held(at, SimTime.plus(at, remainingNanos), believedEndNanos);
     }
 
     private Figure.Heading heading(Judged judged, boolean none, int longer, int shorter) {

@@ -13,13 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Nodes, clients and links at the decisive moments, for slides. */
+/** Draws nodes, clients and links at the one or two decisive moments of a run, side by side, for slides. */
 public final class ClusterChart extends Chart {
     /** More nodes would overlap. */
     private static final int NODES_AT_MOST = 12;
 
     /** Two pictures side by side have space for this number of nodes. */
-    private static final int NODES_OF_TWO = 5;
+    private static final int MAX_NODES_SIDE_BY_SIDE = 5;
 
     private static final double WIDTH = 880;
     private static final double HEIGHT = 370;
@@ -45,7 +45,7 @@ public final class ClusterChart extends Chart {
     public Figure draw(Judged judged) {
         List<Decisive> moments = Decisive.of(judged);
         Painted painted = new Painted(judged, width(moments), HEIGHT);
-        boolean many = judged.setup().cluster().nodes().size() > NODES_OF_TWO;
+        boolean many = judged.setup().cluster().nodes().size() > MAX_NODES_SIDE_BY_SIDE;
         if (moments.size() > 1 && (many || painted.crowded())) {
             moments = moments.subList(moments.size() - 1, moments.size());
             painted = new Painted(judged, width(moments), HEIGHT);
@@ -80,16 +80,16 @@ public final class ClusterChart extends Chart {
         StatesAtMoment last = stills.getLast();
         List<String> leaders =
                 nodes.stream().filter(last::leads).map(NodeId::name).toList();
-        String rivals = leaders.size() < 2
+        String rivalLeaders = leaders.size() < 2
                 ? ""
                 : String.join(" and ", leaders) + " each believed that it led";
-        String told = nodes.stream()
+        String nodeTexts = nodes.stream()
                 .map(node -> node + " " + Painted.words(last, node))
                 .collect(Collectors.joining("; "));
         return TitleWords.summary(
                 title(judged),
-                List.of(Decisive.broken(judged), rivals),
-                "The cluster at " + moments.getLast().text() + ". " + told + ".",
+                List.of(Decisive.broken(judged), rivalLeaders),
+                "The cluster at " + moments.getLast().text() + ". " + nodeTexts + ".",
                 "");
     }
 }

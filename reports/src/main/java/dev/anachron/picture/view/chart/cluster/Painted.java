@@ -26,7 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The marks of one or several pictures of a cluster. */
+/** Collects the marks of {@link ClusterChart}: {@link #add} adds the nodes, clients, links and messages of one moment; {@link #series} gives all. */
 final class Painted {
     private static final int CLIENTS_AT_MOST = 6;
     private static final int NOTES_AT_MOST = 6;
@@ -36,16 +36,16 @@ final class Painted {
     private final List<NodeId> nodes;
     private final List<NodeId> clients;
     private final Ring ring;
-    private final List<Link> plain = new ArrayList<>();
-    private final List<Link> cut = new ArrayList<>();
-    private final List<Link> worse = new ArrayList<>();
+    private final List<Link> healthyLinks = new ArrayList<>();
+    private final List<Link> cutLinks = new ArrayList<>();
+    private final List<Link> degradedLinks = new ArrayList<>();
     private final List<Point> crosses = new ArrayList<>();
     private final List<Cell> leaders = new ArrayList<>();
-    private final List<Cell> others = new ArrayList<>();
-    private final List<Cell> down = new ArrayList<>();
-    private final List<Cell> asking = new ArrayList<>();
-    private final List<Point> between = new ArrayList<>();
-    private final List<Point> ofClients = new ArrayList<>();
+    private final List<Cell> otherNodes = new ArrayList<>();
+    private final List<Cell> downNodes = new ArrayList<>();
+    private final List<Cell> clientCells = new ArrayList<>();
+    private final List<Point> nodeMessages = new ArrayList<>();
+    private final List<Point> clientMessages = new ArrayList<>();
 
     Painted(Judged judged, double width, double height) {
         this.judged = judged;
@@ -70,7 +70,7 @@ final class Painted {
         List<Operation> history = judged.operations();
         if (all.size() <= CLIENTS_AT_MOST) {
             return all.stream()
-                    .sorted(Comparator.comparingInt(client -> near(client, judged, history)))
+                    .sorted(Comparator.comparingInt(client -> busiestNodeNumber(client, judged, history)))
                     .toList();
         }
         return judged.shown().stream()
@@ -84,7 +84,7 @@ final class Painted {
     }
 
     /** The index, from 1, of the node that answers a client most often. */
-    private static int near(NodeId client, Judged judged, List<Operation> history) {
+    private static int busiestNodeNumber(NodeId client, Judged judged, List<Operation> history) {
         List<NodeId> nodes = judged.setup().cluster().nodes();
         int[] answers = new int[nodes.size() + 1];
         for (Operation operation : history) {
@@ -99,108 +99,104 @@ final class Painted {
         return most;
     }
 
-    void add(double middle, StatesAtMoment still, List<UnderWay> messages) {
-        links(middle, still.atNanos());
+    void add(double middleX, StatesAtMoment states, List<UnderWay> messages) {
+        links(middleX, states.atNanos());
         for (NodeId node : nodes) {
-            String words = words(still, node);
-            Cell cell = new Cell(at(middle, node), node.name(), words, still.leads(node));
+            String words = words(states, node);
+            Cell cell = new Cell(at(middleX, node), node.name(), words, states.leads(node));
             boolean runs =
-                    NodeStatus.at(judged.dossier(), node, still.atNanos()) != NodeStatus.DOWN;
-            (still.leads(node) ? leaders : runs ? others : down).add(cell);
+                    NodeStatus.at(judged.dossier(), node, states.atNanos()) != NodeStatus.DOWN;
+            (states.leads(node) ? leaders : runs ? otherNodes : downNodes).add(cell);
         }
         clients.forEach(
-                client -> asking.add(new Cell(at(middle, client), client.name(), "", false)));
-        messages(middle, messages);
+                client -> clientCells.add(new Cell(at(middleX, client), client.name(), "", false)));
+        messages(middleX, messages);
     }
 
-    /**
-     * A message is nearer to its receiver. Several on the same way are placed one behind the other.
-     */
-    private void messages(double middle, List<UnderWay> messages) {
-        Map<Link, Integer> before = new LinkedHashMap<>();
+    /** Places each message in flight on its link, nearer to the receiver. Several on the same link are placed one behind the other. */
+    private void messages(double middleX, List<UnderWay> messages) {
+        Map<Link, Integer> countByWay = new LinkedHashMap<>();
         int notes = 0;
         for (UnderWay message : messages) {
             if (ring.has(message.from()) && ring.has(message.to())) {
-                Link way = new Link(at(middle, message.from()), at(middle, message.to()));
-                double share = 0.62 - 0.12 * (before.merge(way, 1, Integer::sum) - 1);
+                Link way = new Link(at(middleX, message.from()), at(middleX, message.to()));
+                double share = 0.62 - 0.12 * (countByWay.merge(way, 1, Integer::sum) - 1);
                 String note = notes < NOTES_AT_MOST ? message.text() : "";
-                Point point = new Point(part(way.from(), way.to(), share), true, note);
+                Point point = new Point(pointBetween(way.from(), way.to(), share), true, note);
                 boolean ofClient =
                         clients.contains(message.from()) || clients.contains(message.to());
-                (ofClient ? ofClients : between).add(point);
+                (ofClient ? clientMessages : nodeMessages).add(point);
                 notes++;
             }
         }
     }
 
-    /**
-     * The condition and term of a node, such as {@code leader, term 3}. If that is too long, the
-     * term alone.
-     */
-    static String words(StatesAtMoment still, NodeId node) {
-        String era = still.eras().getOrDefault(node, "");
-        String both = Texts.joined(", ", still.condition(node), era);
-        return both.length() > WORDS_AT_MOST && !still.leads(node) ? era : both;
+    /** The condition and term of a node, such as {@code leader, term 3}. If that is too long, the term alone. */
+    static String words(StatesAtMoment states, NodeId node) {
+        String era = states.eras().getOrDefault(node, "");
+        String both = Texts.joined(", ", states.condition(node), era);
+        return both.length() > WORDS_AT_MOST && !states.leads(node) ? era : both;
     }
 
-    private Vertex at(double middle, NodeId party) {
+    private Vertex at(double middleX, NodeId party) {
         Vertex place = ring.at(party);
-        return new Vertex(middle + place.x(), place.y());
+        return new Vertex(middleX + place.x(), place.y());
     }
 
-    private static Vertex part(Vertex from, Vertex to, double share) {
+    private static Vertex pointBetween(Vertex from, Vertex to, double share) {
         return new Vertex(
                 from.x() + share * (to.x() - from.x()), from.y() + share * (to.y() - from.y()));
     }
 
     /** The links between nodes, and those of clients that a fault affects. */
-    private void links(double middle, long atNanos) {
-        SortedMap<Gripped, Boolean> grips = new TreeMap<>();
+    private void links(double middleX, long atNanos) {
+        // The links that a fault affects. The flag in each key is always true.
+        SortedMap<Gripped, Boolean> isCutByLink = new TreeMap<>();
         judged.run().faults().stream()
                 .filter(fault -> fault.atNanos() <= atNanos && atNanos < fault.untilNanos())
                 .map(FaultReport::links)
                 .flatMap(List::stream)
-                .forEach(link -> grips.merge(
+                .forEach(link -> isCutByLink.merge(
                         new Gripped(link.from(), link.to(), true), link.cut(), Boolean::logicalOr));
         List<NodeId> all = Stream.concat(nodes.stream(), clients.stream()).toList();
         for (int i = 0; i < nodes.size(); i++) {
             for (int j = i + 1; j < all.size(); j++) {
-                link(middle, nodes.get(i), all.get(j), grips);
+                link(middleX, nodes.get(i), all.get(j), isCutByLink);
             }
         }
     }
 
-    private void link(double middle, NodeId node, NodeId other, SortedMap<Gripped, Boolean> grips) {
-        Boolean forth = grips.get(new Gripped(node, other, true));
-        Boolean back = grips.get(new Gripped(other, node, true));
-        Link link = new Link(at(middle, node), at(middle, other));
+    private void link(double middleX, NodeId node, NodeId other, SortedMap<Gripped, Boolean> isCutByLink) {
+        Boolean forth = isCutByLink.get(new Gripped(node, other, true));
+        Boolean back = isCutByLink.get(new Gripped(other, node, true));
+        Link link = new Link(at(middleX, node), at(middleX, other));
         if (forth == null && back == null) {
-            plain.add(link);
+            healthyLinks.add(link);
         } else if (Boolean.TRUE.equals(forth) || Boolean.TRUE.equals(back)) {
-            cut.add(link);
+            cutLinks.add(link);
             boolean both = Boolean.TRUE.equals(forth) && Boolean.TRUE.equals(back);
             // If only one direction is cut, the cross is nearer to the party that receives nothing.
             double share = both ? 0.5 : Boolean.TRUE.equals(forth) ? 0.64 : 0.36;
-            crosses.add(new Point(part(link.from(), link.to(), share), true, ""));
+            crosses.add(new Point(pointBetween(link.from(), link.to(), share), true, ""));
         } else {
-            worse.add(link);
+            degradedLinks.add(link);
         }
     }
 
     List<Series> series() {
         return Series.withMarks(
-                new Series.Ways("", Role.DOWN, Pen.THIN, plain),
-                new Series.Ways("slow or lossy", Role.INDETERMINATE, Pen.DASHED, worse),
+                new Series.Ways("", Role.DOWN, Pen.THIN, healthyLinks),
+                new Series.Ways("slow or lossy", Role.INDETERMINATE, Pen.DASHED, degradedLinks),
                 // The dashes on the line make the black and yellow tape that the page shows.
-                new Series.Ways("cut", Role.FAULT, Pen.FULL, cut),
-                new Series.Ways("", Role.MARK, Pen.DASHED, cut),
+                new Series.Ways("cut", Role.FAULT, Pen.FULL, cutLinks),
+                new Series.Ways("", Role.MARK, Pen.DASHED, cutLinks),
                 new Series.Points("", Role.MARK, Shape.CROSS, crosses),
                 cells("believes that it leads", Role.LEADER, Ring.NODE, leaders),
-                cells("", Role.DOWN, Ring.NODE, others),
-                cells("does not run", Role.FAULT, Ring.NODE, down),
-                cells("client", Role.PLAIN, Ring.CLIENT, asking),
-                new Series.Points("message between nodes", Role.FAINT, Shape.DIAMOND, between),
-                new Series.Points("message with a client", Role.PLAIN, Shape.DIAMOND, ofClients));
+                cells("", Role.DOWN, Ring.NODE, otherNodes),
+                cells("does not run", Role.FAULT, Ring.NODE, downNodes),
+                cells("client", Role.PLAIN, Ring.CLIENT, clientCells),
+                new Series.Points("message between nodes", Role.FAINT, Shape.DIAMOND, nodeMessages),
+                new Series.Points("message with a client", Role.PLAIN, Shape.DIAMOND, clientMessages));
     }
 
     private static Series cells(String name, Role role, Vertex size, List<Cell> cells) {

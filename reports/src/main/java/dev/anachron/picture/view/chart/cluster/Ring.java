@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The positions of the parties: nodes in a ring, and clients in another ring around it.
+ * Places nodes in a ring and clients in another around it. It tries several radii and angles until no two are too
+ * close.
  *
  * @param nodes the number of nodes, whose positions come first
  */
@@ -20,16 +21,10 @@ record Ring(Map<NodeId, Vertex> places, int nodes) {
 
     static final Vertex CLIENT = new Vertex(64, 26);
 
-    /**
-     * The distances of the nodes from the middle that are tried if there are clients outside; the
-     * usual one first.
-     */
-    private static final List<Double> INNER = List.of(0.62, 0.55, 0.5, 0.7, 0.75, 0.8);
+    /** The distances of the nodes from the middle that are tried if there are clients outside; the usual one first. */
+    private static final List<Double> INNER_RADII = List.of(0.62, 0.55, 0.5, 0.7, 0.75, 0.8);
 
-    /**
-     * The angles by which clients are turned, as fractions of the distance between two of them; the
-     * usual one first.
-     */
+    /** The angles by which clients are turned, as fractions of the distance between two of them; the usual one first. */
     private static final List<Double> TURNS = List.of(0.5, 0.25, 0.75, 0.0, 0.33, 0.67);
 
     /** With less space between two parties, a line and a text do not fit. */
@@ -37,17 +32,17 @@ record Ring(Map<NodeId, Vertex> places, int nodes) {
 
     /** Positions that fill a field of this size around the origin. */
     static Ring of(List<NodeId> nodes, List<NodeId> clients, Vertex field) {
-        Ring best = of(nodes, clients, field, INNER.getFirst(), TURNS.getFirst());
-        double widest = best.gap();
-        for (double inner : INNER) {
+        Ring best = of(nodes, clients, field, INNER_RADII.getFirst(), TURNS.getFirst());
+        double widestGap = best.gap();
+        for (double inner : INNER_RADII) {
             for (double turn : TURNS) {
-                if (widest >= APART) {
+                if (widestGap >= APART) {
                     return best;
                 }
                 Ring other = of(nodes, clients, field, inner, turn);
-                if (other.gap() > widest) {
+                if (other.gap() > widestGap) {
                     best = other;
-                    widest = other.gap();
+                    widestGap = other.gap();
                 }
             }
         }
@@ -66,7 +61,7 @@ record Ring(Map<NodeId, Vertex> places, int nodes) {
         double right = (field.x() - NODE.x()) / 2 - 8;
         double top = (field.y() - NODE.y()) / 2 - 6;
         places.replaceAll((party, at) ->
-                new Vertex(right * filling(at.x(), across), top * filling(at.y(), down)));
+                new Vertex(right * normalised(at.x(), across), top * normalised(at.y(), down)));
         return new Ring(places, nodes.size());
     }
 
@@ -81,7 +76,7 @@ record Ring(Map<NodeId, Vertex> places, int nodes) {
     }
 
     /** The relative position of a value, from -1 for the least to 1 for the greatest. */
-    private static double filling(double value, DoubleSummaryStatistics all) {
+    private static double normalised(double value, DoubleSummaryStatistics all) {
         double half = Math.max(0.25, (all.getMax() - all.getMin()) / 2);
         return (value - (all.getMin() + all.getMax()) / 2) / half;
     }

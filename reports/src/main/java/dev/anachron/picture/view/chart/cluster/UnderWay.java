@@ -25,31 +25,31 @@ record UnderWay(NodeId from, NodeId to, String type, int count) {
     /** The messages under way at each moment, which must be in order. */
     static List<List<UnderWay>> at(List<Long> moments, Run run) {
         List<List<UnderWay>> found = new ArrayList<>();
-        SortedMap<Long, Sent> open = new TreeMap<>();
+        SortedMap<Long, Sent> inFlight = new TreeMap<>();
         for (TraceEvent event : run.trace().events()) {
             while (found.size() < moments.size() && event.atNanos() >= moments.get(found.size())) {
-                found.add(counted(open.values()));
+                found.add(counted(inFlight.values()));
             }
             if (found.size() == moments.size()) {
                 return found;
             }
             switch (event) {
-                case Sent sent when !sent.from().equals(sent.to()) -> open.put(sent.id(), sent);
-                case Delivered delivered -> open.remove(delivered.id());
-                case Dropped dropped -> open.remove(dropped.id());
+                case Sent sent when !sent.from().equals(sent.to()) -> inFlight.put(sent.id(), sent);
+                case Delivered delivered -> inFlight.remove(delivered.id());
+                case Dropped dropped -> inFlight.remove(dropped.id());
                 default -> {}
             }
         }
         while (found.size() < moments.size()) {
-            found.add(counted(open.values()));
+            found.add(counted(inFlight.values()));
         }
         return found;
     }
 
-    private static List<UnderWay> counted(Collection<Sent> open) {
+    private static List<UnderWay> counted(Collection<Sent> inFlight) {
         List<UnderWay> counted = new ArrayList<>();
         Grouping.by(
-                        open.stream(),
+                        inFlight.stream(),
                         sent -> new Way(
                                 sent.from().owner(),
                                 sent.to().owner(),

@@ -36,22 +36,22 @@ public final class ElectionTimesComparison extends Comparison {
     private static final List<Percentile> QUANTILES =
             List.of(Percentile.P10, Percentile.P50, Percentile.P90, Percentile.P99, Percentile.MAX);
 
-    private final boolean near;
+    private final boolean zoomed;
 
-    private ElectionTimesComparison(boolean near) {
-        String how =
+    private ElectionTimesComparison(boolean zoomed) {
+        String caption =
                 "Each curve says which share of the elections of a variant was over after so many"
                         + " milliseconds, from the crash of a leader until all others had heard the next one.";
         super(
-                near ? "election-times-near" : "election-times",
+                zoomed ? "election-times-near" : "election-times",
                 "Time without a leader"
-                        + (near ? ": the first " + Digits.plain(NEAR_MILLIS, 0) + " ms" : ""),
-                near
-                        ? how + " A part of the picture above, on a linear axis."
-                        : how
+                        + (zoomed ? ": the first " + Digits.plain(NEAR_MILLIS, 0) + " ms" : ""),
+                zoomed
+                        ? caption + " A part of the picture above, on a linear axis."
+                        : caption
                                 + " Diamonds are published quantiles: the closer to the curve of their colour,"
                                 + " the better it is reproduced. Hollow ones belong to dashed curves.");
-        this.near = near;
+        this.zoomed = zoomed;
     }
 
     /** All elections on a logarithmic axis, like the upper graph of figure 16. */
@@ -87,10 +87,10 @@ public final class ElectionTimesComparison extends Comparison {
     public Optional<Figure> draw(Report report) {
         List<Curve> curves = asked(report) ? curves(report) : List.of();
         List<Curve> shown = curves.stream()
-                .filter(curve -> !near || curve.millis().getFirst() < NEAR_MILLIS)
+                .filter(curve -> !zoomed || curve.millis().getFirst() < NEAR_MILLIS)
                 .toList();
-        boolean sameAgain = near && curves.stream().allMatch(curve -> curve.last() < NEAR_MILLIS);
-        if (shown.isEmpty() || sameAgain) {
+        boolean repeatsWhole = zoomed && curves.stream().allMatch(curve -> curve.last() < NEAR_MILLIS);
+        if (shown.isEmpty() || repeatsWhole) {
             return Optional.empty();
         }
         List<Series> series = new ArrayList<>();
@@ -137,7 +137,7 @@ public final class ElectionTimesComparison extends Comparison {
     }
 
     private Axis axis(List<Curve> curves) {
-        if (near) {
+        if (zoomed) {
             return Axis.Numbers.fromZero("time without a leader", "ms", NEAR_MILLIS);
         }
         List<Double> millis = curves.stream().flatMap(Curve::all).toList();
@@ -147,9 +147,7 @@ public final class ElectionTimesComparison extends Comparison {
                 "time without a leader", "ms", Scale.LOG, Math.max(0.001, least) / 1.2, most * 1.2);
     }
 
-    /**
-     * A line that rises at the end of each election. Elections beyond the picture end at its edge.
-     */
+    /** A line that rises at the end of each election. Elections beyond the picture end at its edge. */
     private Series line(Curve curve) {
         List<Series.Vertex> vertices = new ArrayList<>();
         int count = curve.millis().size();
@@ -161,7 +159,7 @@ public final class ElectionTimesComparison extends Comparison {
                 vertices.add(new Series.Vertex(millis, 100.0 * (i + 1) / count));
             }
         }
-        if (near && curve.last() > NEAR_MILLIS) {
+        if (zoomed && curve.last() > NEAR_MILLIS) {
             double reached = vertices.getLast().y();
             vertices.add(new Series.Vertex(NEAR_MILLIS, reached));
         }
@@ -184,7 +182,7 @@ public final class ElectionTimesComparison extends Comparison {
     }
 
     private boolean inside(double millis) {
-        return !near || millis <= NEAR_MILLIS;
+        return !zoomed || millis <= NEAR_MILLIS;
     }
 
     private Figure.Heading heading(List<Curve> curves) {

@@ -18,14 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A mark for each candidacy and each election, at the height of its term. */
+/** Draws a mark for each candidacy and each won election over time, at the height of its term. */
 public final class ElectionsChart extends Chart {
     /** The greatest number of winners that are named. */
-    private static final int NAMED = 12;
+    private static final int MAX_NAMED_WINNERS = 12;
 
-    /**
-     * The least number of terms on the axis. With fewer, there would be ticks between the terms.
-     */
+    /** The least number of terms on the axis. With fewer, there would be ticks between the terms. */
     private static final double FEWEST_TERMS = 4;
 
     /** The candidacies and the won elections. */
@@ -62,7 +60,7 @@ public final class ElectionsChart extends Chart {
         Votes votes = Votes.of(judged);
         List<Series.Point> stood =
                 votes.stood().stream().map(ElectionsChart::point).toList();
-        boolean named = votes.won().size() <= NAMED;
+        boolean named = votes.won().size() <= MAX_NAMED_WINNERS;
         List<Series.Point> won = votes.won().stream()
                 .map(span -> named ? point(span).noted(span.node().name()) : point(span))
                 .toList();

@@ -13,7 +13,7 @@ import dev.anachron.report.Texts;
 import java.util.Comparator;
 import java.util.List;
 
-/** The overview's bands of latency, enlarged. Each kind of request has a picture of its own. */
+/** Draws the latency of each request over time, with a picture for each kind of request. These are the overview's plots, enlarged. */
 public final class LatencyChart extends Chart {
     public static final String NAME = "latency";
 

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A line for each kind of request and group of clients, with the percentiles of its latency in the whole run. */
+/** Draws latency by percentile for the whole run, with a line for each kind of request and group of clients. */
 public final class LatencyDistributionChart extends Chart {
     private static final double LAST_PERCENTILE = 99.9;
 

@@ -32,7 +32,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The band of one kind of request: the latencies of a variant over time, on axes that fit all variants. */
+/**
+ * Makes the plot ("band") of one kind of request in one variant: a dot per request at its start and latency, marks for
+ * lost writes and missing answers, and a title that counts them. Its axes fit all variants. The overview and
+ * {@link LatencyChart} use it.
+ */
 public record LatencyMarks(
         OperationKind kind, Judged judged, List<Judged> variants, ClientGroups groups) {
     /** A wait is drawn if it is longer than this share of the axis. */
@@ -54,7 +58,7 @@ public record LatencyMarks(
         return variants.stream().flatMap(judged -> RequestAccount.of(judged.dossier()).stream());
     }
 
-    /** Without an answer, the axis has no numbers that suggest a latency. */
+    /** The latency axis for all variants. It has no ticks if no request was answered. */
     private Axis axis() {
         List<Quantiles> all = ofAllVariants()
                 .map(account -> account.sent().answered())
@@ -74,7 +78,7 @@ public record LatencyMarks(
 
     /** Whether a request of this kind got no answer in any variant. */
     public boolean anyMissing() {
-        return ofAllVariants().anyMatch(account -> !missing(account).isEmpty());
+        return ofAllVariants().anyMatch(account -> !withoutResult(account).isEmpty());
     }
 
     /**
@@ -82,69 +86,69 @@ public record LatencyMarks(
      *
      * @param letters the room for that title
      */
-    public Figure band(List<String> names, int letters) {
+    public Figure band(List<String> groupNames, int letters) {
         Axis.Numbers x = OverTime.measured(variants);
         Axis y = axis();
         String caption = groups.caption(
-                names,
-                name -> ofGroups(List.of(name))
-                        .anyMatch(account -> !missing(account).isEmpty()),
+                groupNames,
+                name -> accountsOf(List.of(name))
+                        .anyMatch(account -> !withoutResult(account).isEmpty()),
                 some -> counts(some) + pending(some),
                 letters);
         boolean withTexts = letters >= 2 * TEXT_LETTERS
                 && variants.stream().allMatch(any -> any.operations().size() <= WITH_TEXTS_AT_MOST);
-        return OverTime.band(caption, judged, x, y, series(names, x, y, withTexts));
+        return OverTime.band(caption, judged, x, y, series(groupNames, x, y, withTexts));
     }
 
-    private List<Series> series(List<String> names, Axis.Numbers x, Axis y, boolean withTexts) {
-        Set<Integer> lost = Stream.concat(lostWrites(names).stream(), lostUpdates(names).stream())
+    private List<Series> series(List<String> groupNames, Axis.Numbers x, Axis y, boolean withTexts) {
+        Set<Integer> lost = Stream.concat(lostWrites(groupNames).stream(), lostUpdates(groupNames).stream())
                 .map(Operation::id)
                 .collect(Collectors.toSet());
-        Set<Integer> proofs = new HashSet<>(OverTime.violating(judged));
-        proofs.removeAll(lost);
+        Set<Integer> violatingIds = new HashSet<>(OverTime.violating(judged));
+        violatingIds.removeAll(lost);
         Function<Stream<Operation>, List<Series.Point>> marks = requests -> Thinning.visible(
                 requests.map(request ->
-                                point(request, x, true, withTexts && proofs.contains(request.id())))
+                                point(request, x, true, withTexts && violatingIds.contains(request.id())))
                         .toList(),
                 x,
                 y);
         boolean large = Thinning.areFew(variants);
         List<Series.Points> dots = new ArrayList<>();
         // The empty lane gives all variants the same axis.
-        List<Series> lane = new ArrayList<>(anyMissing() ? List.of(Series.Rug.EMPTY) : List.of());
-        for (String group : names) {
+        List<Series> noAnswerLane = new ArrayList<>(anyMissing() ? List.of(Series.Rug.EMPTY) : List.of());
+        for (String group : groupNames) {
             String name = groups.names().size() > 1 ? group : "request";
             Role role = groups.colour(group, Role.READ);
             List<Series.Point> points = answered(List.of(group))
-                    .filter(answer -> !proofs.contains(answer.id()))
+                    .filter(answer -> !violatingIds.contains(answer.id()))
                     .map(request -> point(request, x, large, withTexts))
                     .toList();
             dots.add(new Series.Points(name, role, Shape.CIRCLE, Thinning.visible(points, x, y)));
-            List<Double> sent = ofGroups(List.of(group))
-                    .flatMap(account -> missing(account).stream())
+            List<Double> sent = accountsOf(List.of(group))
+                    .flatMap(account -> withoutResult(account).stream())
                     .map(request -> OverTime.inside(x, request.invokedNanos()))
                     .toList();
-            lane.addAll(Series.withMarks(new Series.Rug(name, role, Series.Edge.TOP, sent)));
+            noAnswerLane.addAll(Series.withMarks(new Series.Rug(name, role, Series.Edge.TOP, sent)));
         }
         List<Series.Point> violating =
-                marks.apply(answered(names).filter(answer -> proofs.contains(answer.id())));
-        List<Series.Point> gone =
-                marks.apply(answered(names).filter(answer -> lost.contains(answer.id())));
+                marks.apply(answered(groupNames).filter(answer -> violatingIds.contains(answer.id())));
+        List<Series.Point> lostPoints =
+                marks.apply(answered(groupNames).filter(answer -> lost.contains(answer.id())));
         List<Series> harm = Series.withMarks(
                 new Series.Points(OverTime.VIOLATING, Role.VIOLATION, Shape.DIAMOND, violating),
-                new Series.Points("acknowledged, then lost", Role.VIOLATION, Shape.CROSS, gone));
+                new Series.Points("acknowledged, then lost", Role.VIOLATION, Shape.CROSS, lostPoints));
         return Stream.of(
-                        Series.withMarks(waits(names, x)),
+                        Series.withMarks(waits(groupNames, x)),
                         Thinning.interleaved(dots, x),
                         harm,
-                        lane)
+                        noAnswerLane)
                 .flatMap(List::stream)
                 .toList();
     }
 
-    /** Without these lines, a request that waited for the end of a fault would seem to be answered during it. */
-    private Series waits(List<String> names, Axis.Numbers x) {
-        List<Operation> slow = answered(names)
+    /** A line from each slow request to its answer. Otherwise a request that waited for the end of a fault would seem to be answered during it. */
+    private Series waits(List<String> groupNames, Axis.Numbers x) {
+        List<Operation> slow = answered(groupNames)
                 .filter(request -> OverTime.seconds(request.latencyNanos())
                         > VISIBLE_WAIT * (x.to() - x.from()))
                 .toList();
@@ -156,12 +160,12 @@ public record LatencyMarks(
         return new Series.Ways("wait until the answer", Role.FAINT, Series.Pen.THIN, lines);
     }
 
-    private Stream<Operation> answered(List<String> names) {
-        return ofGroups(names).flatMap(account -> account.answered().stream());
+    private Stream<Operation> answered(List<String> groupNames) {
+        return accountsOf(groupNames).flatMap(account -> account.answered().stream());
     }
 
-    /** The time until a refusal or a timeout is no latency. */
-    private static List<Operation> missing(RequestAccount account) {
+    /** The refused and unanswered requests, which have no latency. */
+    private static List<Operation> withoutResult(RequestAccount account) {
         return account.requests().filter(request -> !request.ok()).toList();
     }
 
@@ -178,13 +182,13 @@ public record LatencyMarks(
     }
 
     /** {@code 516 of 4,416 unanswered, 3 refused}. */
-    private String counts(List<String> names) {
-        long sent = ofGroups(names).mapToLong(account -> account.sent().count()).sum();
-        long unanswered = ofGroups(names)
+    private String counts(List<String> groupNames) {
+        long sent = accountsOf(groupNames).mapToLong(account -> account.sent().count()).sum();
+        long unanswered = accountsOf(groupNames)
                 .mapToLong(account -> account.unanswered().size())
                 .sum();
         long refused =
-                ofGroups(names).mapToLong(account -> account.refused().size()).sum();
+                accountsOf(groupNames).mapToLong(account -> account.refused().size()).sum();
         String verb = kind == OperationKind.TRANSACTION ? " aborted" : " refused";
         if (unanswered + refused == 0) {
             return sent == 0
@@ -197,27 +201,27 @@ public record LatencyMarks(
                 + (refused == 0 ? "" : ", " + Digits.grouped(refused) + verb);
     }
 
-    /** Many requests that the end of the run cut off leave a gap in the plot. */
-    private String pending(List<String> names) {
-        long sent = ofGroups(names).mapToLong(account -> account.sent().count()).sum();
-        long pending = ofGroups(names).mapToLong(RequestAccount::pending).sum();
+    /** A suffix that counts the requests which were still waiting at the end, if they are over a tenth and so leave a gap in the plot. */
+    private String pending(List<String> groupNames) {
+        long sent = accountsOf(groupNames).mapToLong(account -> account.sent().count()).sum();
+        long pending = accountsOf(groupNames).mapToLong(RequestAccount::pending).sum();
         return 10 * pending > sent ? ", and " + Digits.grouped(pending) + " still waiting" : "";
     }
 
     /** {@code 25 lost writes}, or updates, counted over the whole run as in the table; empty for none. */
-    public String losses(List<String> names) {
+    public String losses(List<String> groupNames) {
         return groups.caption(
-                names,
+                groupNames,
                 name -> !lost(List.of(name)).isEmpty(),
                 this::lost,
                 OverTime.LONGEST_NAME / 3);
     }
 
-    private String lost(List<String> names) {
+    private String lost(List<String> groupNames) {
         return Texts.joined(
                 "; ",
-                counted(lostWrites(names), "lost write"),
-                counted(lostUpdates(names), "lost update"));
+                counted(lostWrites(groupNames), "lost write"),
+                counted(lostUpdates(groupNames), "lost update"));
     }
 
     private String counted(List<Operation> lost, String noun) {
@@ -231,26 +235,26 @@ public record LatencyMarks(
                                 : " (" + Digits.grouped(unmarked) + " outside this time)");
     }
 
-    private List<Operation> lostWrites(List<String> names) {
+    private List<Operation> lostWrites(List<String> groupNames) {
         return Findings.number(judged, "lost-writes") > 0
-                ? ofClients(Losses.writes(judged.dossier()), names)
+                ? ofClients(Losses.writes(judged.dossier()), groupNames)
                 : List.of();
     }
 
-    private List<Operation> lostUpdates(List<String> names) {
+    private List<Operation> lostUpdates(List<String> groupNames) {
         return ofClients(
-                LostUpdates.of(judged.dossier()).stream().map(LostUpdate::lost).toList(), names);
+                LostUpdates.of(judged.dossier()).stream().map(LostUpdate::lost).toList(), groupNames);
     }
 
-    private List<Operation> ofClients(List<Operation> all, List<String> names) {
-        return names.stream()
+    private List<Operation> ofClients(List<Operation> all, List<String> groupNames) {
+        return groupNames.stream()
                 .map(judged.dossier().load().measuring()::clients)
                 .flatMap(clients -> all.stream().filter(write -> clients.test(write.client())))
                 .toList();
     }
 
-    private Stream<RequestAccount> ofGroups(List<String> names) {
-        return names.stream()
+    private Stream<RequestAccount> accountsOf(List<String> groupNames) {
+        return groupNames.stream()
                 .flatMap(name -> RequestAccount.of(judged.dossier(), name).stream())
                 .filter(account -> account.kind() == kind);
     }

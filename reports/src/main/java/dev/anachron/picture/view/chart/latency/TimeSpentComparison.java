@@ -30,7 +30,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The critical paths of typical operations in each variant, or of the slowest hundredth if the scenario is about those. */
+/**
+ * Draws where the time of requests went in each variant, as bars divided into network, queues, disks and so on along
+ * the critical path. It takes typical requests, or the slowest hundredth if the scenario is about those.
+ */
 public final class TimeSpentComparison extends Comparison {
     /** With more lanes, the parts of a bar have no room for their numbers. */
     private static final int LABELLED_LANES = 8;
@@ -92,8 +95,8 @@ public final class TimeSpentComparison extends Comparison {
             String statistic = number.isEmpty() ? "s" : p99 ? " p99 " : " median ";
             series.add(rows.label(line, Role.MARK, rows.noun(line) + statistic + number));
         }
-        spans.forEach((kind, own) ->
-                series.add(new Series.Spans(words(kind), role(kind), Series.Height.FULL, own)));
+        spans.forEach((kind, ofKind) ->
+                series.add(new Series.Spans(words(kind), role(kind), Series.Height.FULL, ofKind)));
         return Optional.of(rows.figure(
                 title(),
                 tail
@@ -130,7 +133,7 @@ public final class TimeSpentComparison extends Comparison {
         return bars;
     }
 
-    /** The operations of a bar. The median is that of all sent ones, as in the table, so it may have no answer. */
+    /** The slowest hundredth of the answers, or the tenth around the median of all sent requests; none if that median got no answer. */
     private static List<Operation> operations(Line line, Stream<Operation> answers, boolean tail) {
         List<Operation> sorted = answers.sorted(Comparator.comparingLong(Operation::latencyNanos))
                 .toList();

@@ -22,7 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A lane for each node and a bar for each time that it took itself for the leader. */
+/** Draws a lane for each node, with a bar for each time in which it believed itself leader. The part after it was voted out is grey. */
 public final class LeadersChart extends Chart {
     /** More shards are only counted in the subtitle. */
     private static final int SHARDS_AT_MOST = 6;
@@ -93,9 +93,9 @@ public final class LeadersChart extends Chart {
     }
 
     /** The times in which nodes were paused or down, lane by lane. */
-    private static List<Series.Span> stopped(List<NodeId> nodes, Judged judged, NodeStatus how) {
+    private static List<Series.Span> stopped(List<NodeId> nodes, Judged judged, NodeStatus status) {
         return judged.timeline().stops().stream()
-                .filter(stop -> NodeStatus.of(stop) == how
+                .filter(stop -> NodeStatus.of(stop) == status
                         && nodes.contains(stop.began().node()))
                 .map(stop -> OverTime.span(
                         nodes.indexOf(stop.began().node()),
@@ -118,7 +118,7 @@ public final class LeadersChart extends Chart {
         if (facts.leaders().isEmpty()) {
             return List.of("no node became leader");
         }
-        String led = led(facts);
+        String ledTerms = ledTermsText(facts);
         LeaderSpan longest = null;
         long longestNanos = 0;
         for (LeaderSpan leader : facts.leaders()) {
@@ -129,20 +129,17 @@ public final class LeadersChart extends Chart {
             }
         }
         return longest == null
-                ? List.of(led + ", never two at once"
+                ? List.of(ledTerms + ", never two at once"
                         + (facts.shards().divided() ? " in a shard" : ""))
                 : List.of(
                         longest.node() + " believed itself leader for "
                                 + SimTime.span(longestNanos / SimTime.MILLI * SimTime.MILLI)
                                 + " after it was voted out",
-                        led);
+                        ledTerms);
     }
 
-    /**
-     * The number of terms with a leader, such as {@code 2 terms had a leader} or
-     * {@code leaders in 2 terms of s1, one term of s2}.
-     */
-    private static String led(Facts facts) {
+    /** The number of terms with a leader, such as {@code 2 terms had a leader} or {@code leaders in 2 terms of s1, one term of s2}. */
+    private static String ledTermsText(Facts facts) {
         Shards shards = facts.shards();
         if (shards.all().size() > SHARDS_AT_MOST) {
             return facts.leaders().size() + " leaders in " + shards.all().size() + " shards";

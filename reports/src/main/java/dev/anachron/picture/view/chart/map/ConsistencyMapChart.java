@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The consistency models, each above those that it implies, with the verdicts of this run. */
+/** Draws the map of consistency models, each above those that it implies, with the verdicts of this run. */
 public final class ConsistencyMapChart extends Chart {
     /** The colour and shape for a verdict. */
     private enum Standing {
@@ -56,8 +56,8 @@ public final class ConsistencyMapChart extends Chart {
         }
     }
 
-    private static final Axis WIDTH = new Axis.Bare(0, 10);
-    private static final Axis HEIGHT = new Axis.Bare(-0.3, 4.3);
+    private static final Axis X_AXIS = new Axis.Bare(0, 10);
+    private static final Axis Y_AXIS = new Axis.Bare(-0.3, 4.3);
 
     /** The position of each model, chosen so that no line crosses a card. */
     private static final Map<String, Series.Vertex> PLACES = Map.ofEntries(
@@ -101,7 +101,7 @@ public final class ConsistencyMapChart extends Chart {
         List<Series> series = new ArrayList<>();
         series.add(new Series.Links("", Role.DOWN, links()));
         models.forEach((standing, names) -> series.add(cards(standing, names)));
-        return new Figure(heading(judged, models), WIDTH, HEIGHT, series);
+        return new Figure(heading(judged, models), X_AXIS, Y_AXIS, series);
     }
 
     /** The position of a model. A model without one is an error. */

@@ -17,10 +17,7 @@ import dev.anachron.report.Texts;
 
 import java.util.List;
 
-/**
- * The probability of a violation after each moment, as a line over true time. Each jump is labelled
- * with the event that caused it.
- */
+/** Draws the probability of a violation after each moment as a line over time. Each jump is labelled with the event that caused it. */
 public final class OddsChart extends Chart {
     private static final double PERCENT = 100;
     private static final int LETTERS_AT_MOST = 44;
@@ -49,13 +46,13 @@ public final class OddsChart extends Chart {
                 .filter(Turn::exact)
                 .map(turn -> new Point(vertex(turn.after()), true, words(turn)))
                 .toList();
-        Series courses = Series.Line.straight("repetitions in which it happened", Role.FIRST, line);
-        Series decided = new Series.Points("what decided it", Role.MARK, Shape.DIAMOND, turns);
+        Series chanceLine = Series.Line.straight("repetitions in which it happened", Role.FIRST, line);
+        Series turnMarks = new Series.Points("what decided it", Role.MARK, Shape.DIAMOND, turns);
         return OverTime.figure(
                 run,
                 heading(judged, turns.size()),
                 Axis.Numbers.fromZero("chance that it happens", "%", 1.1 * PERCENT),
-                turns.isEmpty() ? List.of(courses) : List.of(courses, decided));
+                turns.isEmpty() ? List.of(chanceLine) : List.of(chanceLine, turnMarks));
     }
 
     private static Vertex vertex(Odds.Point point) {

@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/** A lane for each client with a bar for each operation, for slides. */
+/** Draws a lane for each client with a bar for each operation, for slides. Other charts of operations use its bars and colours, too. */
 public final class OperationsChart extends Chart {
     private static final String STALE = "stale read";
 
@@ -39,7 +39,7 @@ public final class OperationsChart extends Chart {
     private static final int COLUMNS = 1000;
     private static final int RECORDED_CLIENTS_AT_MOST = 24;
 
-    /** A recorded history may have many operations per pixel, of which one is drawn. */
+    /** A bar rounded to columns. Of a recorded history's operations with equal bars, only one is drawn. */
     private record Bar(String kind, int lane, int from, int to) {}
 
     @Override

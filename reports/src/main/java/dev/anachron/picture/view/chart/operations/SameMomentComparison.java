@@ -25,19 +25,16 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The operations around a violation, in every variant on a common time axis. */
+/** Draws the operations around a violation, and those of the same clients at the same time in the other variants, on one time axis. */
 public final class SameMomentComparison extends Comparison {
     private static final int VARIANTS_AT_MOST = 6;
     private static final int CLIENTS_AT_MOST = 2;
     private static final int OPERATIONS_AT_MOST = 24;
 
-    /** The text above an operation takes at most this fraction of the picture's width. */
+    /** The text above an operation takes about one of this many equal parts of the picture's width. */
     private static final int PARTS_FOR_WORDS = 7;
 
-    /**
-     * The possible times before the moment, the longest first. A third of it is shown after the
-     * moment.
-     */
+    /** The choices for the time shown before the violation, the longest first. A third as much is shown after it. */
     private static final List<Long> BEFORE_MILLIS =
             List.of(600L, 300L, 150L, 60L, 30L, 15L, 6L, 3L);
 
@@ -65,9 +62,7 @@ public final class SameMomentComparison extends Comparison {
             return operation.invokedNanos() < toNanos() && operation.returnedNanos() > fromNanos;
         }
 
-        /**
-         * Whether the last two operations of the proof are far enough apart for texts above both.
-         */
+        /** Whether the last two operations of the proof are far enough apart for texts above both. */
         boolean hasRoomForTexts() {
             int last = proof.size() - 1;
             if (last < 1 || clients().size() > 1) {
@@ -141,7 +136,7 @@ public final class SameMomentComparison extends Comparison {
 
     private Figure draw(Breach breach, List<Judged> variants) {
         List<String> lanes = new ArrayList<>();
-        Map<String, List<Span>> kinds = new LinkedHashMap<>();
+        Map<String, List<Span>> spansByKind = new LinkedHashMap<>();
         for (Judged judged : variants) {
             SortedSet<Integer> stale = OperationsChart.stale(judged);
             Optional<Operation> wrong = judged.shown().map(judged::proof).flatMap(Proof::wrong);
@@ -153,7 +148,7 @@ public final class SameMomentComparison extends Comparison {
                 for (Operation operation : ofClient) {
                     boolean labelled = apart.contains(operation);
                     if (breach.sees(operation) && (!operation.ok() || labelled)) {
-                        kinds.computeIfAbsent(kind(operation, stale, wrong), _ -> new ArrayList<>())
+                        spansByKind.computeIfAbsent(kind(operation, stale, wrong), _ -> new ArrayList<>())
                                 .add(span(operation, lanes.size(), breach, labelled));
                     }
                 }
@@ -168,7 +163,7 @@ public final class SameMomentComparison extends Comparison {
                 new Figure.Heading(title(), broken, alt(breach, variants), ""),
                 Axis.Numbers.seconds(from, to),
                 new Axis.Lanes("", lanes),
-                kinds.entrySet().stream()
+                spansByKind.entrySet().stream()
                         .sorted(Comparator.comparing(
                                 kind -> !OperationsChart.isError(kind.getKey())))
                         .map(kind -> OperationsChart.bars(kind.getKey(), kind.getValue()))
@@ -189,19 +184,16 @@ public final class SameMomentComparison extends Comparison {
                 : OperationsChart.kind(operation, stale);
     }
 
-    /**
-     * The bar of an operation, with a text if the operation belongs to the proof or was under way at the
-     * violation.
-     */
+    /** The bar of an operation, with a text if the operation belongs to the proof or was under way at the violation. */
     private static Span span(Operation operation, int lane, Breach breach, boolean labelled) {
-        boolean then = operation.invokedNanos() < breach.atNanos()
+        boolean atViolation = operation.invokedNanos() < breach.atNanos()
                 && operation.returnedNanos() >= breach.atNanos();
         String words = operation.textWithoutClient();
         return OverTime.span(
                 lane,
                 Math.max(breach.fromNanos(), operation.invokedNanos()),
                 Math.min(breach.toNanos(), operation.returnedNanos()),
-                labelled && (then || breach.proof().contains(operation)) ? words : "");
+                labelled && (atViolation || breach.proof().contains(operation)) ? words : "");
     }
 
     private static String alt(Breach breach, List<Judged> variants) {

@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A line for each node with a long queue: how many requests it had not taken up. */
+/** Draws the number of waiting requests over time, with a line for each of the nodes with the longest queues. */
 public final class QueueChart extends Chart {
     /** A queue that is never longer than this is not worth a picture. */
-    private static final int SHORT = 20;
+    private static final int SHORT_QUEUE = 20;
 
     private static final List<Role> ROLES = List.of(Role.FIRST, Role.SECOND, Role.PLAIN);
 
@@ -48,17 +48,17 @@ public final class QueueChart extends Chart {
             this.longest = new int[windows];
         }
 
-        void advance(int to) {
-            while (window < to) {
+        void advance(int toWindow) {
+            while (window < toWindow) {
                 window++;
                 longest[window] = length;
             }
         }
 
-        void change(int at, int now) {
-            advance(at);
-            length = now;
-            longest[window] = Math.max(longest[window], now);
+        void change(int atWindow, int newLength) {
+            advance(atWindow);
+            length = newLength;
+            longest[window] = Math.max(longest[window], newLength);
         }
 
         int most() {
@@ -66,10 +66,11 @@ public final class QueueChart extends Chart {
         }
     }
 
+    /** The key under which the dossier caches the long queues. */
     private record Queues(Windows windows) implements Dossier.Question<List<Queue>> {
         @Override
         public List<Queue> answer(Dossier run) {
-            return LongestQueue.of(run) > SHORT ? queues(run, windows) : List.of();
+            return LongestQueue.of(run) > SHORT_QUEUE ? queues(run, windows) : List.of();
         }
     }
 
@@ -83,7 +84,7 @@ public final class QueueChart extends Chart {
                         .change(windows.at(atNanos), length));
         queues.values().forEach(queue -> queue.advance(windows.count() - 1));
         return queues.values().stream()
-                .filter(queue -> queue.most() > SHORT)
+                .filter(queue -> queue.most() > SHORT_QUEUE)
                 .sorted(Comparator.comparingInt(queue -> -queue.most()))
                 .toList();
     }

@@ -30,27 +30,30 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** The band of staleness: the reads of a variant over time, on axes that fit all variants. */
+/**
+ * Makes the plot ("band") of staleness for one variant: a dot per read at its start and staleness, and a title that
+ * counts the stale reads. Its axes fit all variants. The overview and {@link StalenessChart} use it.
+ */
 public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups groups) {
-    /** Beside a staleness that is this many times as great, a linear axis makes a read look fresh. */
-    private static final int FLATTENED = 20;
+    /** The axis is logarithmic if the greatest staleness is over this many times that before the faults, which would otherwise look like zero. */
+    private static final int MAX_LINEAR_RATIO = 20;
 
     /**
      * The band of some client groups. Its title counts their stale reads.
      *
      * @param letters the room for that title
      */
-    public Figure band(List<String> names, int letters) {
+    public Figure band(List<String> groupNames, int letters) {
         Axis.Numbers x = OverTime.measured(variants);
         Axis y = axis();
-        List<ReadStaleness> all = reads(names);
+        List<ReadStaleness> all = reads(groupNames);
         boolean byClient = hasSeveralReaders();
         List<Series> series = new ArrayList<>();
-        Set<Integer> proofs = OverTime.violating(judged);
-        Predicate<ReadStaleness> violating = read -> proofs.contains(read.read().id());
+        Set<Integer> violatingIds = OverTime.violating(judged);
+        Predicate<ReadStaleness> violating = read -> violatingIds.contains(read.read().id());
         Predicate<ReadStaleness> fresh = violating.or(ReadStaleness::stale).negate();
         series.add(points("fresh read", Role.FAINT, Shape.CIRCLE, all, fresh, y));
-        List<Series.Points> ofGroups = names.stream()
+        List<Series.Points> ofGroups = groupNames.stream()
                 .map(group -> points(
                         byClient ? group : "stale read",
                         colour(group),
@@ -70,8 +73,8 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
                 y));
         Predicate<String> stale =
                 name -> reads(List.of(name)).stream().anyMatch(ReadStaleness::stale);
-        String caption = groups.caption(names, stale, this::counts, letters)
-                + (names.stream().anyMatch(stale) ? lasting(names) : "");
+        String caption = groups.caption(groupNames, stale, this::counts, letters)
+                + (groupNames.stream().anyMatch(stale) ? lossSuffix(groupNames) : "");
         return OverTime.band(
                 caption, judged, x, y, Series.withMarks(series.toArray(Series[]::new)));
     }
@@ -83,7 +86,7 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
                 .mapToLong(FaultReport::atNanos)
                 .min()
                 .orElse(SimTime.NEVER));
-        if (healthyNanos > 0 && FLATTENED * healthyNanos < mostNanos) {
+        if (healthyNanos > 0 && MAX_LINEAR_RATIO * healthyNanos < mostNanos) {
             return Durations.axis("staleness", 0, 0, mostNanos);
         }
         // Without stale reads, the axis has some height, but no numbers that suggest a staleness.
@@ -107,7 +110,7 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
         return mostNanos;
     }
 
-    /** The stale reads of the only reader need not say whose they are, and have the colour of harm. */
+    /** The colour of a group's stale reads: its own if several groups read, and otherwise that of violations. */
     Role colour(String group) {
         return hasSeveralReaders() ? groups.colour(group, Role.VIOLATION) : Role.VIOLATION;
     }
@@ -134,8 +137,8 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
     }
 
     /** {@code 9 of 68 stale, up to 1.8 s, 3 went back}. */
-    private String counts(List<String> names) {
-        List<ReadStaleness> reads = reads(names);
+    private String counts(List<String> groupNames) {
+        List<ReadStaleness> reads = reads(groupNames);
         StaleShare share = StaleShare.of(judged, reads);
         long back = reads.stream().filter(backwards()).count();
         return reads.isEmpty()
@@ -147,9 +150,9 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
                         + (back == 0 ? "" : ", " + Digits.grouped(back) + " went back");
     }
 
-    /** Such losses keep reads stale for good, even when all replicas agree. */
-    private String lasting(List<String> names) {
-        long lost = StaleReads.lackingLostWrites(reads(names), judged.dossier());
+    /** A suffix for the title if lost or returned items, or lost writes, keep reads stale even after all replicas agree. */
+    private String lossSuffix(List<String> groupNames) {
+        long lost = StaleReads.lackingLostWrites(reads(groupNames), judged.dossier());
         return new LostItems().measure(judged.dossier()) > 0
                 ? "; lost items keep reads stale"
                 : new ReturnedItems().measure(judged.dossier()) > 0
@@ -157,8 +160,8 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
                         : lost == 0 ? "" : "; " + Digits.grouped(lost) + " lacked only lost writes";
     }
 
-    private List<ReadStaleness> reads(List<String> names) {
-        return names.stream()
+    private List<ReadStaleness> reads(List<String> groupNames) {
+        return groupNames.stream()
                 .flatMap(name -> Staleness.measured(judged.dossier(), name).stream())
                 .toList();
     }

@@ -5,7 +5,7 @@ import dev.anachron.player.StatesAtMoment;
 
 import java.util.List;
 
-/** The view of the nodes' states, which depends on their protocol. */
+/** Turns a node's state into a row of tiles for {@link StateChart}. There is one kind for logs, one for objects, and one for plain fields. */
 interface Board {
     /** An explanation of the frames and colours in one sentence. */
     String legend();

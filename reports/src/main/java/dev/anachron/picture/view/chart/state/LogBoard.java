@@ -16,11 +16,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The ends of the logs. If logs differ somewhere, the first different entries instead.
+ * Makes the tiles for a node's log: its last entries or, if the logs differ somewhere, the entries around the first
+ * difference.
  *
  * @param stills the states of all variants, which share their columns
- * @param parting for each node, the first index at which the logs of its shard differ between nodes
- *     or moments; 0 if there is none
+ * @param parting for each node, the first index at which the logs of its shard differ between nodes or moments; 0 if
+ *     there is none
  */
 record LogBoard(List<StatesAtMoment> stills, Shards shards, Map<NodeId, Long> parting)
         implements Board {
@@ -75,15 +76,15 @@ record LogBoard(List<StatesAtMoment> stills, Shards shards, Map<NodeId, Long> pa
     @Override
     public List<Tile> tiles(StatesAtMoment still, NodeId node, int columns) {
         SortedMap<Long, Entry> log = still.logs().getOrDefault(node, new TreeMap<>());
-        long parted = parting.getOrDefault(node, 0L);
-        long ending = last(still, node) - columns + 1;
-        long first = Math.max(1, parted > 0 ? Math.min(parted - 2, ending) : ending);
+        long firstDifference = parting.getOrDefault(node, 0L);
+        long firstOfTail = lastIndex(still, node) - columns + 1;
+        long first = Math.max(1, firstDifference > 0 ? Math.min(firstDifference - 2, firstOfTail) : firstOfTail);
         long snapshot = still.snapshot(node);
         List<Tile> tiles = new ArrayList<>();
         for (long slot = first; slot <= snapshot && slot < first + columns; slot++) {
             int at = (int) (slot - first);
-            boolean sure = slot <= still.committed(node);
-            tiles.add(new Tile(at, SNAPSHOT, "in a snapshot", "" + slot, "snapshot", sure));
+            boolean committed = slot <= still.committed(node);
+            tiles.add(new Tile(at, SNAPSHOT, "in a snapshot", "" + slot, "snapshot", committed));
         }
         SortedMap<Long, Entry> shown = log.subMap(first, first + columns);
         shown.forEach((slot, entry) -> {
@@ -111,7 +112,7 @@ record LogBoard(List<StatesAtMoment> stills, Shards shards, Map<NodeId, Long> pa
     }
 
     /** The last index of the longest log in the node's shard at this moment. */
-    private long last(StatesAtMoment still, NodeId node) {
+    private long lastIndex(StatesAtMoment still, NodeId node) {
         return stills.stream()
                 .filter(moment -> moment.atNanos() == still.atNanos())
                 .flatMapToLong(moment -> moment.logs().entrySet().stream()

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The version of each object on each node, and its hints.
+ * Makes the tiles for a node's objects: the version that it has of each, or the hint that it keeps for another node.
  *
  * @param stills the states of all variants, which share their columns
  * @param siblings whether the store keeps concurrent versions, whose numbers then order nothing
@@ -58,7 +58,8 @@ record ObjectBoard(List<StatesAtMoment> stills, VersionNotation notation, boolea
                 boolean newest = !empty && isNewest(held.versions(), holders);
                 String best = siblings ? "all versions" : "the newest version";
                 String other = siblings ? "not all versions" : "another version, or none";
-                // Only a node's card has the vector, and a tile has room for three.
+                // Version vectors are only in the node's reported fields. Three siblings fit a
+                // tile.
                 int count = held.versions().count();
                 String card =
                         count > 3 ? count + " siblings" : still.field(node, "version of " + object);
@@ -75,7 +76,7 @@ record ObjectBoard(List<StatesAtMoment> stills, VersionNotation notation, boolea
         return tiles;
     }
 
-    /** The card names the nodes for which hints are kept, but not for which object. */
+    /** The label of a hint. It names the receiver only if there is just one, since nodes do not report which hint is for whom. */
     private static String hint(StatesAtMoment still, NodeId node) {
         Set<String> homes = still.details(node).keySet();
         homes.removeIf(name -> !name.startsWith(HINTS));
@@ -100,12 +101,12 @@ record ObjectBoard(List<StatesAtMoment> stills, VersionNotation notation, boolea
         return holders.values().stream().map(Held::versions).distinct().count() == 1;
     }
 
-    private boolean isNewest(HeldVersions own, Map<NodeId, Held> holders) {
+    private boolean isNewest(HeldVersions versions, Map<NodeId, Held> holders) {
         return holders.values().stream()
                 .map(Held::versions)
                 .allMatch(other -> siblings
-                        ? other.count() <= own.count()
-                                && own.versions().containsAll(other.versions())
-                        : other.newest().compareTo(own.newest()) <= 0);
+                        ? other.count() <= versions.count()
+                                && versions.versions().containsAll(other.versions())
+                        : other.newest().compareTo(versions.newest()) <= 0);
     }
 }

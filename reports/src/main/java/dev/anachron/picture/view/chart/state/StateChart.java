@@ -25,21 +25,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The states of the nodes at the decisive moments: the ends of their logs, or their versions of
- * objects.
+ * Draws the states of the nodes at the decisive moments, or at those that an author chose: a row of tiles for each
+ * node, with the end of its log or its versions of objects.
  */
 public final class StateChart extends Chart {
     /** With more rows, texts would not fit. */
     private static final int NODES_AT_MOST = 9;
 
     private static final int COLUMNS = 10;
-    /** Logs get more columns if they are then whole. */
-    private static final int WHOLE_LOGS = 16;
+    /** The columns that logs may have if they then fit completely. */
+    private static final int WHOLE_LOG_COLUMNS = 16;
     /** Wider cells would look empty, unless their texts are long. */
     private static final int COLUMNS_AT_LEAST = 6;
 
     private static final double GAP = 0.2;
-    private static final int LETTERS = 70;
+    private static final int LETTERS_PER_ROW = 70;
 
     public StateChart() {
         super(
@@ -117,7 +117,7 @@ public final class StateChart extends Chart {
                     .anyMatch(still -> nodes.stream().anyMatch(node -> hasCondition(still, node)));
         }
 
-        /** Each node of a store without a leader calls itself a replica, even of objects that others keep. */
+        /** Whether the node has a role or status worth showing. "replica" is not, since every node of a leaderless store says so. */
         private static boolean hasCondition(StatesAtMoment still, NodeId node) {
             return !List.of("", "replica").contains(still.condition(node));
         }
@@ -135,30 +135,30 @@ public final class StateChart extends Chart {
             return tiles;
         }
 
-        boolean needsMoreThan(int most) {
+        boolean needsMoreThan(int maxColumns) {
             return stills.stream()
                     .anyMatch(still -> nodes.stream()
-                            .anyMatch(node -> board.tiles(still, node, most + 1).size()
-                                    > board.tiles(still, node, most).size()));
+                            .anyMatch(node -> board.tiles(still, node, maxColumns + 1).size()
+                                    > board.tiles(still, node, maxColumns).size()));
         }
     }
 
     private static Figure figure(
             Figure.Heading heading, List<Rows> all, List<String> moments, boolean conditions) {
-        int before = conditions ? 1 : 0;
-        int most = mostColumns(all);
+        int conditionColumns = conditions ? 1 : 0;
+        int maxColumns = mostColumns(all);
         List<Tile> shown = all.stream()
                 .flatMap(rows -> rows.stills.stream()
                         .flatMap(still -> rows.nodes.stream()
-                                .flatMap(node -> rows.tiles(still, node, most, false).stream())))
+                                .flatMap(node -> rows.tiles(still, node, maxColumns, false).stream())))
                 .toList();
         int letters = shown.stream()
                 .mapToInt(tile -> Math.max(tile.mark().length(), tile.words().length()))
                 .reduce(1, Math::max);
-        int least = Math.min(COLUMNS_AT_LEAST, LETTERS / letters) / moments.size();
+        int minColumns = Math.min(COLUMNS_AT_LEAST, LETTERS_PER_ROW / letters) / moments.size();
         int columns = shown.stream()
-                .mapToInt(tile -> before + tile.column() + 1)
-                .reduce(least, Math::max);
+                .mapToInt(tile -> conditionColumns + tile.column() + 1)
+                .reduce(minColumns, Math::max);
         Map<Look, List<Cell>> cells = new LinkedHashMap<>();
         List<Figure.Band> bands = new ArrayList<>();
         for (int i = 0; i < moments.size(); i++) {
@@ -166,8 +166,8 @@ public final class StateChart extends Chart {
             int row = 0;
             for (Rows rows : all) {
                 for (NodeId node : rows.nodes) {
-                    for (Tile tile : rows.tiles(rows.stills.get(i), node, most, conditions)) {
-                        Vertex at = new Vertex(left + before + tile.column() + 0.5, row);
+                    for (Tile tile : rows.tiles(rows.stills.get(i), node, maxColumns, conditions)) {
+                        Vertex at = new Vertex(left + conditionColumns + tile.column() + 0.5, row);
                         cells.computeIfAbsent(
                                         new Look(tile.role(), tile.group()), _ -> new ArrayList<>())
                                 .add(new Cell(at, tile.mark(), tile.words(), tile.framed()));
@@ -192,8 +192,8 @@ public final class StateChart extends Chart {
         int moments = all.getFirst().stills.size();
         boolean whole = all.stream()
                 .allMatch(rows -> rows.board instanceof LogBoard
-                        && !rows.needsMoreThan(WHOLE_LOGS / moments));
-        return (whole ? WHOLE_LOGS : COLUMNS) / moments;
+                        && !rows.needsMoreThan(WHOLE_LOG_COLUMNS / moments));
+        return (whole ? WHOLE_LOG_COLUMNS : COLUMNS) / moments;
     }
 
     private record Look(Role role, String group) {}
@@ -211,7 +211,7 @@ public final class StateChart extends Chart {
                         shared, Timestamps.notation(judged.run().trace()), keepsSiblings(judged));
     }
 
-    /** Concurrent versions may never meet in a run, so the set-up counts, too. */
+    /** Whether the store keeps concurrent versions. They may never meet in a run, so the set-up is checked, too. */
     private static boolean keepsSiblings(Judged judged) {
         Settings settings = judged.variant().setup().cluster().settings();
         return (settings.has("versions") && !settings.choice("versions").equals("last-write-wins"))

@@ -10,6 +10,6 @@ import dev.anachron.picture.model.Role;
  * @param group the legend's text for the colour; empty for none
  * @param mark the name of the entry or object
  * @param words the content of the entry or object
- * @param framed whether it is certain
+ * @param framed whether it has a frame, which marks a committed entry or the newest version
  */
 record Tile(int column, Role role, String group, String mark, String words, boolean framed) {}

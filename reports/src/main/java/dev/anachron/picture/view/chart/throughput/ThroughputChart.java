@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** A line for each outcome, with the number of operations per second, window by window. */
+/** Draws the operations per second over time, with a line for each outcome: ok, failed and timed out. */
 public final class ThroughputChart extends Chart {
     public ThroughputChart() {
         super(
@@ -77,7 +77,7 @@ public final class ThroughputChart extends Chart {
     }
 
     private Figure.Heading heading(Judged judged, Windows windows, boolean nothing) {
-        String words = nothing ? "no operation ended" : drought(judged.run());
+        String words = nothing ? "no operation ended" : longestGapText(judged.run());
         return new Figure.Heading(
                 title(judged),
                 words + (nothing ? "" : ", in windows of " + SimTime.span(windows.lengthNanos())),
@@ -86,7 +86,7 @@ public final class ThroughputChart extends Chart {
     }
 
     /** The longest time without a successful operation. */
-    private static String drought(Run run) {
+    private static String longestGapText(Run run) {
         long[] ends = LongStream.concat(
                         run.history().operations().stream()
                                 .filter(Operation::ok)
@@ -95,17 +95,17 @@ public final class ThroughputChart extends Chart {
                 .sorted()
                 .toArray();
         long from = 0;
-        long since = 0;
+        long longestFrom = 0;
         long longest = 0;
         for (long end : ends) {
             if (end - from > longest) {
                 longest = end - from;
-                since = from;
+                longestFrom = from;
             }
             from = end;
         }
         return "the longest time without an ok was "
                 + SimTime.span(longest / SimTime.MILLI * SimTime.MILLI) + ", from "
-                + SimTime.span(since / SimTime.MILLI * SimTime.MILLI) + " on";
+                + SimTime.span(longestFrom / SimTime.MILLI * SimTime.MILLI) + " on";
     }
 }

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * The latency and the staleness of each variant: the trade-off of Abadi's PACELC ("else latency or
- * consistency", 2012). So it shows the first phase that has a stale read.
+ * Plots the read latency of each variant against its staleness: the trade-off of Abadi's PACELC ("else latency or
+ * consistency", 2012). It shows the first phase that has a stale read.
  */
 public final class LatencyStalenessComparison extends Comparison {
     private static final int FEWEST_VARIANTS = 3;
@@ -55,14 +55,14 @@ public final class LatencyStalenessComparison extends Comparison {
         return hasPlace(line) && line.row().stale().any() ? line.row().stale().maxMillis() : 0;
     }
 
-    /** A refusal is no latency, and reads without an answer are neither fresh nor stale. */
+    /** Whether a line has both coordinates. Refused reads have no latency, and unanswered ones no staleness. */
     private static boolean hasPlace(Line line) {
         return line.requests().median().exists() && line.requests().answeredPercent() > 0;
     }
 
     private Figure draw(VariantRows rows) {
         List<Series> series = new ArrayList<>();
-        List<String> told = new ArrayList<>();
+        List<String> altTexts = new ArrayList<>();
         List<String> details = new ArrayList<>(List.of(rows.note()));
         LongStream.Builder nanos = LongStream.builder();
         double stalest = LEAST_TOP_MILLIS;
@@ -83,7 +83,7 @@ public final class LatencyStalenessComparison extends Comparison {
                 series.add(new Series.Points("no answer", Role.MARK, Shape.CROSS, List.of()));
             }
             String worst = "up to " + Amount.millis(stale, false).text();
-            told.add(name + ", " + median.words() + ", " + (stale == 0 ? "never" : worst)
+            altTexts.add(name + ", " + median.words() + ", " + (stale == 0 ? "never" : worst)
                     + " stale");
             nanos.add(SimTime.ofMillis(median.value()));
             stalest = Math.max(stalest, stale);
@@ -95,7 +95,7 @@ public final class LatencyStalenessComparison extends Comparison {
                 new Figure.Heading(
                         title,
                         String.join(" ", details).strip(),
-                        String.join("; ", told) + ".",
+                        String.join("; ", altTexts) + ".",
                         ""),
                 Durations.axis("median latency of reads", nanos.build()),
                 new Axis.Numbers("staleness of the stalest read", "ms", Scale.SYMLOG, -0.5, top),

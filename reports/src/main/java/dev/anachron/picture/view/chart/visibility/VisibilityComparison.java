@@ -35,9 +35,9 @@ public final class VisibilityComparison extends Comparison {
     /** Above this percentage, there are too few stale reads. */
     private static final double TOP = 99.99;
 
-    private static final int PLACES = 240;
+    private static final int CURVE_STEPS = 240;
     /** A key with latencies takes a whole row, and more rows would squeeze the plot. */
-    private static final int LONG_KEYS = 4;
+    private static final int MAX_LONG_KEYS = 4;
 
     /**
      * A variant with probing clients.
@@ -58,7 +58,7 @@ public final class VisibilityComparison extends Comparison {
             String fresh =
                     stale() ? "99.9 % after " + Texts.quantity(p999Millis(), "ms") : "never stale";
             String medians = "; median read " + median("read") + ", write " + median("write");
-            return Texts.joined(": ", label, fresh) + (curves > LONG_KEYS ? "" : medians);
+            return Texts.joined(": ", label, fresh) + (curves > MAX_LONG_KEYS ? "" : medians);
         }
 
         private String median(String kind) {
@@ -123,8 +123,8 @@ public final class VisibilityComparison extends Comparison {
         }
         List<Curve> curves = new ArrayList<>();
         for (Judged judged : probed) {
-            String own = settings(SetUpLine.of(judged, probed).own().values().stream());
-            String label = judged.variant().name() + (own.isEmpty() ? "" : " (" + own + ")");
+            String ownSettings = settings(SetUpLine.of(judged, probed).own().values().stream());
+            String label = judged.variant().name() + (ownSettings.isEmpty() ? "" : " (" + ownSettings + ")");
             int number = (int) curves.stream().filter(Curve::stale).count();
             curves.add(new Curve(report.variants().size() > 1 ? label : "", number, judged));
         }
@@ -151,8 +151,8 @@ public final class VisibilityComparison extends Comparison {
 
     private static Series line(Curve curve, String key, double end) {
         List<Series.Vertex> vertices = new ArrayList<>();
-        for (int i = 0; i <= PLACES; i++) {
-            double millis = end * i / PLACES;
+        for (int i = 0; i <= CURVE_STEPS; i++) {
+            double millis = end * i / CURVE_STEPS;
             vertices.add(new Series.Vertex(millis, curve.percentAt(millis)));
             if (curve.stale() && vertices.get(i).y() >= TOP) {
                 break;
