@@ -117,10 +117,6 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
 
         /** Rounds the number as in the file, so that statistics are the same before and after writing. */
         static double asWritten(double number) {
-            int whole = (int) number;
-            if (whole == number) {
-                return whole;
-            }
             BigDecimal rounded = Digits.rounded(number, DECIMALS);
             return rounded == null ? number : rounded.doubleValue();
         }

@@ -91,6 +91,9 @@ public final class Digits {
      * {@code NaN} and infinities.
      */
     public static @Nullable BigDecimal rounded(double number, int decimals) {
+        if (number == (int) number) {
+            return BigDecimal.valueOf((int) number); // most are whole, and this is far quicker
+        }
         return Double.isFinite(number)
                 ? stripped(new BigDecimal(number).setScale(decimals, RoundingMode.HALF_EVEN))
                 : null;

@@ -44,10 +44,11 @@ public final class CheckerRunner {
     /** A lower limit if a client's operations overlap: they need a search, which is not worth it just to explain a known verdict. */
     private static final long LONG_COST_IF_OPEN = LONG_RUN_COST / 10;
 
-    private static final Dossier.Question<Long> CLIENT_COUNT = run -> run.history().operations().stream()
-            .map(Operation::client)
-            .distinct()
-            .count();
+    private static final Dossier.Question<Long> CLIENT_COUNT =
+            run -> run.history().operations().stream()
+                    .map(Operation::client)
+                    .distinct()
+                    .count();
 
     private final Dossier run;
     private final Collection<String> asked;
@@ -138,13 +139,19 @@ public final class CheckerRunner {
         return "It follows from " + stronger + ", which holds.";
     }
 
-    /** Runs a checker. If a weaker model is broken and a proof would take long, it returns unknown, which {@link #closed} replaces. */
+    /** Runs a checker. If a weaker model is broken and a proof is needless or slow, it returns unknown, which {@link #closed} replaces. */
     private Verdict search(Checker checker) {
         if (!(checker instanceof OrderChecker order)) {
             return checker.judge(run);
         }
         boolean brief = isLong && !asked.contains(order.name());
-        if ((brief || order instanceof Sequential || hasManyChains(order, LONG_RUN_COST))
+        // While linearizability is undecided, the proofs of weaker models may still decide it.
+        boolean needless = !needsReason(order.name())
+                && LevelMap.hasStatus(verdicts, LINEARIZABLE, Status.INVALID);
+        if ((brief
+                        || needless
+                        || order instanceof Sequential
+                        || hasManyChains(order, LONG_RUN_COST))
                 && Lattice.MAP.followsFromWeaker(verdicts, order.name())) {
             return Verdict.unknown("");
         }
@@ -164,14 +171,17 @@ public final class CheckerRunner {
         String name = checker.name();
         boolean tooLong = checker instanceof OrderChecker order
                 && (isLong || hasManyChains(order, LONG_COST_IF_OPEN));
-        boolean needsReason = withReasons || asked.contains(name);
-        if (!tooLong && (needsReason || !Occasions.areCertain(name, run))) {
+        if (!tooLong && (needsReason(name) || !Occasions.areCertain(name, run))) {
             Verdict verdict = ownVerdict(checker);
             if (verdict.status() != Status.UNKNOWN || !Occasions.areKnown(name)) {
                 return verdict;
             }
         }
         return Occasions.exist(name, run) ? Verdict.valid(reason) : Verdict.untested(reason);
+    }
+
+    private boolean needsReason(String name) {
+        return withReasons || asked.contains(name);
     }
 
     /** A run that is linearizable, or fits the store's order, needs no search for an order. */
