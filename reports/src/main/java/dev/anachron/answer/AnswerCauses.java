@@ -71,8 +71,9 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
         if (cause.isPresent()) {
             return ControlCharacters.escaped(whichReadPrefix(finding, reruns) + cause.get());
         }
-        String opening =
-                decisiveFaults.size() == 1 ? "The decisive fault was " : "The decisive faults were ";
+        String opening = decisiveFaults.size() == 1
+                ? "The decisive fault was "
+                : "The decisive faults were ";
         return hasFault && !stale
                 ? ControlCharacters.escaped(opening + Enumerations.all(decisiveFaults) + ".")
                 : "";

@@ -21,12 +21,16 @@ record AttemptTable(Report report) {
         for (Judged judged : report.variants()) {
             Cell name = RunTable.name(judged, report);
             List<ElectionAttempt> attempts = ElectionAttempt.of(judged);
-            String earlierVariant = attempts.isEmpty() ? null : firstVariantWith.putIfAbsent(attempts, judged.name());
+            String earlierVariant = attempts.isEmpty()
+                    ? null
+                    : firstVariantWith.putIfAbsent(attempts, judged.name());
             if (earlierVariant != null) {
-                rows.add(List.of(name, Cell.EMPTY, Cell.of("The same as in ‘" + earlierVariant + "’.")));
+                rows.add(List.of(
+                        name, Cell.EMPTY, Cell.of("The same as in ‘" + earlierVariant + "’.")));
                 continue;
             }
-            for (ElectionAttempt attempt : attempts.subList(0, Math.min(maxAttempts, attempts.size()))) {
+            for (ElectionAttempt attempt :
+                    attempts.subList(0, Math.min(maxAttempts, attempts.size()))) {
                 rows.add(List.of(
                         name,
                         Cell.of(SimTime.moment(attempt.atNanos())),
@@ -39,7 +43,8 @@ record AttemptTable(Report report) {
                 rows.add(List.of(
                         name,
                         Cell.EMPTY,
-                        Cell.of(Counts.of(attempts.size() - maxAttempts, "more attempt") + " followed.")));
+                        Cell.of(Counts.of(attempts.size() - maxAttempts, "more attempt")
+                                + " followed.")));
             }
             if (attempts.stream().anyMatch(ElectionAttempt::won)
                     && !notes.contains(ElectionAttempt.EMPTY_ENTRY)) {

@@ -122,7 +122,8 @@ public record AuthorTemplates(Report report) {
                 .filter(measured -> Double.isFinite(measured.value()))
                 .filter(measured -> !mustNotBeZero || measured.value() != 0)
                 .map(measured -> new Part(
-                        text(measured, blank), countsErrors && measured.value() > 0 ? "wrong" : ""));
+                        text(measured, blank),
+                        countsErrors && measured.value() > 0 ? "wrong" : ""));
     }
 
     /** Marks a percentile of latency as a lower bound if it falls on an unanswered request, as the tables do. */

@@ -54,7 +54,9 @@ final class RunAnswer {
         VariantWords main = words(
                 mainOutcome,
                 new AnswerCauses(report.main(), shown).text(),
-                contrast.filter(_ -> isAboutCost).map(other -> prices(mainOutcome, other)).orElse(Prices.NONE));
+                contrast.filter(_ -> isAboutCost)
+                        .map(other -> prices(mainOutcome, other))
+                        .orElse(Prices.NONE));
         List<String> sentences = new ArrayList<>(sentences(mainOutcome, main));
         contrast.ifPresent(other ->
                 sentences.addAll(sentences(other, words(other, "", prices(other, mainOutcome)))));

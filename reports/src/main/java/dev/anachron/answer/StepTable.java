@@ -37,8 +37,8 @@ record StepTable(Report report) {
                     .filter(row -> row.getFirst().equals(firstVariant))
                     .map(row -> row.subList(1, 4))
                     .toList();
-            if (rows.removeIf(
-                    row -> !row.getFirst().equals(firstVariant) && stepsOfFirst.contains(row.subList(1, 4)))) {
+            if (rows.removeIf(row -> !row.getFirst().equals(firstVariant)
+                    && stepsOfFirst.contains(row.subList(1, 4)))) {
                 notes.add("Steps that went as in ‘" + firstVariant.text()
                         + "’ are left out; --details has all.");
             }

@@ -67,11 +67,14 @@ public record SweepAnswer(Summary summary) {
         Map<Warning, List<Tally>> talliesWithCaveat = new HashMap<>();
         for (Tally tally : summary.tallies()) {
             for (Warning caveat : tally.caveats().keySet()) {
-                talliesWithCaveat.computeIfAbsent(caveat, _ -> new ArrayList<>()).add(tally);
+                talliesWithCaveat
+                        .computeIfAbsent(caveat, _ -> new ArrayList<>())
+                        .add(tally);
             }
         }
         Map<Warning, Warning> withRunCount = new HashMap<>();
-        talliesWithCaveat.forEach((caveat, tallies) -> withRunCount.put(caveat, counted(caveat, tallies)));
+        talliesWithCaveat.forEach(
+                (caveat, tallies) -> withRunCount.put(caveat, counted(caveat, tallies)));
         Map<String, List<Warning>> byName = new LinkedHashMap<>();
         summary.tallies()
                 .forEach(tally -> byName.put(

@@ -35,7 +35,9 @@ record UnreplacedLeader(NodeId node, boolean crashed, boolean ledAgain) {
             List<RoleSpan> later = all.subList(all.indexOf(leadership) + 1, all.size());
             return later.stream().allMatch(next -> next.node().equals(leadership.node()))
                     ? Stream.of(new UnreplacedLeader(
-                            leadership.node(), leadership.ended() instanceof ProcessChanged, !later.isEmpty()))
+                            leadership.node(),
+                            leadership.ended() instanceof ProcessChanged,
+                            !later.isEmpty()))
                     : Stream.empty();
         });
     }

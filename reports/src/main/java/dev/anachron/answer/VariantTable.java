@@ -224,8 +224,10 @@ final class VariantTable {
         for (int i = 0; i < equalNumbers.size(); i++) {
             Cell number = equalNumbers.get(i);
             boolean startsSentence = i == 0 && scope.isEmpty();
-            line.add(Cell.of(i > 0 ? ", " : startsSentence ? "" : Texts.capital(scope.strip()) + ": "));
-            line.add(new Cell(startsSentence ? Texts.capital(number.text()) : number.text(), number.harm()));
+            line.add(Cell.of(
+                    i > 0 ? ", " : startsSentence ? "" : Texts.capital(scope.strip()) + ": "));
+            line.add(new Cell(
+                    startsSentence ? Texts.capital(number.text()) : number.text(), number.harm()));
         }
         line.add(Cell.of(equalNumbers.isEmpty() ? "" : "."));
         return new RunTable.Common(line.size() == 1 ? List.of() : List.of(line));

@@ -95,9 +95,11 @@ public record ComparisonTable(
     }
 
     private Map<Setting, List<Row>> bySetting() {
-        Map<Setting, List<Row>> rowsOfSetting = new TreeMap<>(Comparator.comparingInt(Setting::index));
-        rows.forEach(row ->
-                rowsOfSetting.computeIfAbsent(row.setting(), _ -> new ArrayList<>()).add(row));
+        Map<Setting, List<Row>> rowsOfSetting =
+                new TreeMap<>(Comparator.comparingInt(Setting::index));
+        rows.forEach(row -> rowsOfSetting
+                .computeIfAbsent(row.setting(), _ -> new ArrayList<>())
+                .add(row));
         return rowsOfSetting;
     }
 
@@ -120,7 +122,8 @@ public record ComparisonTable(
 
     /** The phase within a sentence: {@code during the partition}; empty for the only phase. */
     public String when(Phase phase) {
-        String gaps = phase.equals(Phase.AFTER) && faults.equals(SEVERAL_FAULTS) ? "between or " : "";
+        String gaps =
+                phase.equals(Phase.AFTER) && faults.equals(SEVERAL_FAULTS) ? "between or " : "";
         return phase.equals(Phase.ALL) ? "" : gaps + phase.key() + " the " + fault(phase);
     }
 
@@ -220,7 +223,9 @@ public record ComparisonTable(
                                 .mapToLong(row ->
                                         row.reads().count() + row.writes().count())
                                 .sum(),
-                        rowsOfSetting.getValue().stream().mapToLong(Row::pending).sum(),
+                        rowsOfSetting.getValue().stream()
+                                .mapToLong(Row::pending)
+                                .sum(),
                         rowsOfSetting.getValue().stream().mapToLong(Row::unsent).sum()));
     }
 

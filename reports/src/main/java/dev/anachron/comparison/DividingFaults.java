@@ -33,16 +33,19 @@ final class DividingFaults {
      * @param rivals all variants of the scenario, even if they do not run
      */
     static Map<Phase, List<PlannedFault>> of(Variant variant, List<Variant> rivals) {
-        boolean hasRandomFaults = rivals.stream().anyMatch(rival -> !rival.drawn().isNothing());
+        boolean hasRandomFaults =
+                rivals.stream().anyMatch(rival -> !rival.drawn().isNothing());
         List<PlannedFault> ownFaults = candidates(variant.setup());
         List<List<PlannedFault>> faultsOfRivals = rivals.stream()
                 .map(rival -> candidates(rival.setup()))
                 .filter(faults -> !faults.isEmpty())
                 .toList();
-        List<PlannedFault> shared = (ownFaults.isEmpty() && !faultsOfRivals.isEmpty() ? faultsOfRivals.getFirst() : ownFaults)
+        List<PlannedFault> shared = (ownFaults.isEmpty() && !faultsOfRivals.isEmpty()
+                        ? faultsOfRivals.getFirst()
+                        : ownFaults)
                 .stream()
-                        .filter(fault ->
-                                !hasRandomFaults && faultsOfRivals.stream().allMatch(planned -> has(planned, fault)))
+                        .filter(fault -> !hasRandomFaults
+                                && faultsOfRivals.stream().allMatch(planned -> has(planned, fault)))
                         .toList();
         boolean control = ownFaults.isEmpty() && variant.drawn().isNothing();
         if (control && (hasRandomFaults || !shared.stream().allMatch(DividingFaults::isFixed))) {
@@ -72,7 +75,8 @@ final class DividingFaults {
                         && fault.fault().type() == wanted.fault().type());
     }
 
-    private static Map<Phase, List<PlannedFault>> namedPhases(List<PlannedFault> faults, boolean hasRandomFaults) {
+    private static Map<Phase, List<PlannedFault>> namedPhases(
+            List<PlannedFault> faults, boolean hasRandomFaults) {
         List<List<PlannedFault>> groups = overlapping(faults);
         if (hasRandomFaults
                 || groups.size() > NAMED_AT_MOST

@@ -114,7 +114,8 @@ public record Outcome(
                         : Amount.millis(
                                 latency.value().millis(), latency.value().over()))
                 .orElseGet(() -> Amount.of(
-                                measured.value() * (isShare ? 100 : 1), isShare ? "%" : measured.unit())
+                                measured.value() * (isShare ? 100 : 1),
+                                isShare ? "%" : measured.unit())
                         .marked(
                                 measured.result().atLeast()
                                         ? Amount.Mark.AT_LEAST

@@ -46,7 +46,8 @@ public final class Phases {
                             times.stream().filter(time -> time.nanos() > 0).toList()));
             faults.forEach(fault -> types.add(fault.fault().type()));
         });
-        this.firstFaultNanos = all.stream().mapToLong(Interval::fromNanos).min().orElse(SimTime.NEVER);
+        this.firstFaultNanos =
+                all.stream().mapToLong(Interval::fromNanos).min().orElse(SimTime.NEVER);
     }
 
     /** When a fault was active. A variant that lacks the fault is divided at the planned times. */
@@ -84,7 +85,9 @@ public final class Phases {
                 return phase.getKey();
             }
         }
-        return activeTimes.isEmpty() ? Phase.ALL : firstFaultNanos <= untilNanos ? Phase.AFTER : Phase.BEFORE;
+        return activeTimes.isEmpty()
+                ? Phase.ALL
+                : firstFaultNanos <= untilNanos ? Phase.AFTER : Phase.BEFORE;
     }
 
     public Phase of(Operation request) {
@@ -113,7 +116,10 @@ public final class Phases {
 
     /** All phases that {@link #of} can give, in order. */
     List<Phase> all() {
-        return Stream.of(List.of(Phase.ALL, Phase.BEFORE), activeTimes.keySet(), List.of(Phase.AFTER))
+        return Stream.of(
+                        List.of(Phase.ALL, Phase.BEFORE),
+                        activeTimes.keySet(),
+                        List.of(Phase.AFTER))
                 .flatMap(Collection::stream)
                 .toList();
     }

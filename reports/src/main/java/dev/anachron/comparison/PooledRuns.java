@@ -114,8 +114,8 @@ public final class PooledRuns {
             return unansweredRank <= 0
                     ? Amount.REFUSED
                     : Amount.millis(
-                            SimTime.toMillis(
-                                    Math.max(answered.maxNanos(), unanswered.nanosAt(unansweredRank))),
+                            SimTime.toMillis(Math.max(
+                                    answered.maxNanos(), unanswered.nanosAt(unansweredRank))),
                             true);
         }
     }

@@ -43,8 +43,9 @@ public enum Pooling {
                                 .filter(pooling -> setups.stream().allMatch(pooling::suits)))
                 .findFirst()
                 // A large group spans regions, so a row for each client would be too many.
-                .orElseGet(() ->
-                        setups.stream().allMatch(REGIONS::separatesLevelsAndRegions) ? REGIONS : NONE);
+                .orElseGet(() -> setups.stream().allMatch(REGIONS::separatesLevelsAndRegions)
+                        ? REGIONS
+                        : NONE);
         // A single row needs no name.
         return setups.stream().allMatch(setup -> first.rows(setup).size() == 1) ? ALL : first;
     }
@@ -70,7 +71,8 @@ public enum Pooling {
         Collection<List<ClientPlan>> rows = members(setup).values();
         return rows.size() <= MAX_FINE_ROWS
                 && suits(setup)
-                && sides(setup).allMatch(side -> rows.stream().allMatch(row -> isOnOneSide(row, side)))
+                && sides(setup)
+                        .allMatch(side -> rows.stream().allMatch(row -> isOnOneSide(row, side)))
                 && (this != ALL || !mergesComparedGroups(setup));
     }
 
@@ -101,7 +103,8 @@ public enum Pooling {
     private boolean separatesLevelsAndRegions(Setup setup) {
         Map<String, List<ClientPlan>> rows = members(setup);
         return (this == ALL || rows.entrySet().stream().allMatch(row -> isNamed(row, setup)))
-                && rows.values().stream().allMatch(row -> areAlike(row, setup, Pooling::levelAndRegion));
+                && rows.values().stream()
+                        .allMatch(row -> areAlike(row, setup, Pooling::levelAndRegion));
     }
 
     /** Whether the row's name selects all its clients. That fails for a region if a client or group has the same name. */

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  */
 public record ResultTables(
         ComparisonTable requests, List<Outcome> outcomes, List<Subject> asked, boolean isAsked) {
-    private static final Function<Report, ResultTables> TABLES_OF_REPORT = ResultTables::ofAllVariants;
+    private static final Function<Report, ResultTables> TABLES_OF_REPORT =
+            ResultTables::ofAllVariants;
 
     /** The measures to show for a probe (many repeated trials). It keeps only its first few requests, so it has no table of them. */
     private static final List<Subject> PROBE_MEASURES = Stream.of(
@@ -123,7 +124,8 @@ public record ResultTables(
                                 .filter(name -> report.variants().stream()
                                         .anyMatch(
                                                 variant -> variant.variant().expects(name.key()))),
-                        PROBE_MEASURES.stream().filter(_ -> report.main().dossier().isExcerpt()))
+                        PROBE_MEASURES.stream()
+                                .filter(_ -> report.main().dossier().isExcerpt()))
                 .flatMap(some -> some)
                 .distinct()
                 .toList();

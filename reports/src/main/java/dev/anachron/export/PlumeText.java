@@ -39,8 +39,8 @@ final class PlumeText {
                 Ranks.among(run.history().operations().stream().map(Operation::process)));
         run.history()
                 .reads()
-                .forEach(operation -> valuesRead.computeIfAbsent(
-                                operation.command().key(), key -> new HashSet<>())
+                .forEach(operation -> valuesRead
+                        .computeIfAbsent(operation.command().key(), key -> new HashSet<>())
                         .add(operation.value()));
     }
 

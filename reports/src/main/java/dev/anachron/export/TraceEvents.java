@@ -69,7 +69,8 @@ final class TraceEvents {
         for (Operation operation : run.history().operations()) {
             operation(operation);
         }
-        for (FaultChanged open : activeFaults.values()) { // a fault that never ended lasts until the end
+        for (FaultChanged open :
+                activeFaults.values()) { // a fault that never ended lasts until the end
             fault(open, false, Math.max(open.atNanos(), run.simulatedNanos()));
         }
         out.append("\n]}\n");
@@ -86,7 +87,8 @@ final class TraceEvents {
                 }
             }
             case Dropped dropped -> {
-                JsonObject json = jsonEvent("i", processId(dropped.place()), STEPS_THREAD, dropped.atNanos());
+                JsonObject json =
+                        jsonEvent("i", processId(dropped.place()), STEPS_THREAD, dropped.atNanos());
                 json.put("name", "lost: " + dropped.storedText()).put("s", "t");
                 put(json);
             }
@@ -101,7 +103,8 @@ final class TraceEvents {
             case Noted noted
             when noted.fact() instanceof Fact.Role role -> {
                 step(noted);
-                JsonObject json = jsonEvent("C", processId(noted.place()), STEPS_THREAD, noted.atNanos());
+                JsonObject json =
+                        jsonEvent("C", processId(noted.place()), STEPS_THREAD, noted.atNanos());
                 json.put("name", "epoch").putObject("args").put("epoch", role.epoch());
                 put(json);
             }
@@ -157,8 +160,11 @@ final class TraceEvents {
     private void operation(Operation operation) throws IOException {
         boolean never = operation.returnedNanos() == SimTime.NEVER;
         long endNanos = never ? run.simulatedNanos() : operation.returnedNanos();
-        JsonObject json =
-                jsonEvent("X", processId(operation.client().name()), OPERATIONS_THREAD, operation.invokedNanos());
+        JsonObject json = jsonEvent(
+                "X",
+                processId(operation.client().name()),
+                OPERATIONS_THREAD,
+                operation.invokedNanos());
         json.put("dur", micros(Math.max(0, endNanos - operation.invokedNanos())));
         json.put("cat", operation.outcome().text()).put("name", operation.traceText());
         put(json);

@@ -40,7 +40,9 @@ final class Captions {
     private static List<Step> steps(List<StepResult> all, List<StepResult> story, Judged judged) {
         Deque<Step> steps = new ArrayDeque<>();
         for (StepResult result : all.reversed()) {
-            long endNanos = result.operation() < 0 || result.result().isEmpty() || story.contains(result)
+            long endNanos = result.operation() < 0
+                            || result.result().isEmpty()
+                            || story.contains(result)
                     ? result.atNanos()
                     : Math.min(
                             judged.history().operation(result.operation()).returnedNanos(),

@@ -175,7 +175,9 @@ public final class DiagramSlide {
         return wishes.bare
                 ? Slide.bare(drawing)
                 : new Slide(
-                        isFinal ? wishes.title : question.isBlank() ? "What happens next?" : question,
+                        isFinal
+                                ? wishes.title
+                                : question.isBlank() ? "What happens next?" : question,
                         new SetUpLine("", shown, all.differing()),
                         "",
                         drawing,

@@ -34,7 +34,8 @@ record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
     static HalfHeading of(Report report, Judged judged, Judged other) {
         VariantHeadline outcome = VariantHeadline.ofCard(judged, report);
         SetUpLine difference = SetUpLine.difference(judged, other);
-        boolean plain = difference.isPlain() && SetUpLine.difference(other, judged).isPlain();
+        boolean plain =
+                difference.isPlain() && SetUpLine.difference(other, judged).isPlain();
         return new HalfHeading(
                 new Part(plain ? difference.text() : judged.name(), BOLD),
                 Texts.sentence(outcome.text()),
@@ -82,7 +83,8 @@ record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
                     y += LINE_HEIGHT;
                 }
                 Canvas target = part.words.equals(settings) ? canvas : answers;
-                target.text(part.look, Anchor.START, from.x() + x, y - 5, line.replace('\u00a0', ' '));
+                target.text(
+                        part.look, Anchor.START, from.x() + x, y - 5, line.replace('\u00a0', ' '));
                 x += part.look.width(line) + GAP;
             }
         }

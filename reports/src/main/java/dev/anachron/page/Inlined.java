@@ -55,7 +55,8 @@ public record Inlined(String style, String script, String engine, String policy,
 
     /** For a page of a site, whose pages share style, script and simulator. */
     static Inlined beside(String site) {
-        return new Inlined(Read.STYLE, Read.SCRIPT, "", policy("'self'", "'self'" + ENGINE_PERMISSIONS), site);
+        return new Inlined(
+                Read.STYLE, Read.SCRIPT, "", policy("'self'", "'self'" + ENGINE_PERMISSIONS), site);
     }
 
     /** The query keeps a browser from using the file of an older site. */

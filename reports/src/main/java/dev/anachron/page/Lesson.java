@@ -136,7 +136,8 @@ public record Lesson(List<Question> questions) {
         return new Question(
                 stop < at ? stop : Math.max(0, at - LEAD_NANOS),
                 ended.map(Operation::returnedNanos).orElse(at),
-                (hasAnswerTime ? ended.map(Operation::id) : deciding.map(Question::operation)).orElse(-1),
+                (hasAnswerTime ? ended.map(Operation::id) : deciding.map(Question::operation))
+                        .orElse(-1),
                 question.ask(),
                 question.choices(),
                 question.right(),
@@ -207,7 +208,8 @@ public record Lesson(List<Question> questions) {
                 .mapToLong(Claim::atNanos)
                 .max()
                 .orElse(0);
-        long last = Math.max(atNanos, Math.max(lastClaimNanos, judged.proof(finding).brokenNanos()));
+        long last =
+                Math.max(atNanos, Math.max(lastClaimNanos, judged.proof(finding).brokenNanos()));
         return Math.min(last, Math.max(atNanos, judged.simulatedNanos()));
     }
 
@@ -242,7 +244,8 @@ public record Lesson(List<Question> questions) {
         long at = Math.max(
                 wrong.invokedNanos() + 1, Math.min(wrong.returnedNanos(), judged.simulatedNanos()));
         String ofWrite = ackedWrite ? "Does it take effect?" : "Is it acknowledged?";
-        String ask = requestSentence(wrong) + (wrong.isRead() ? "Does it get a right answer?" : ofWrite);
+        String ask =
+                requestSentence(wrong) + (wrong.isRead() ? "Does it get a right answer?" : ofWrite);
         long shownNanos = endOfViolation(judged, finding, at);
         return Question.derived(
                 wrong.invokedNanos(), shownNanos, wrong.id(), ask, ackedWrite ? YES : NO, reason);
@@ -269,7 +272,8 @@ public record Lesson(List<Question> questions) {
     }
 
     private static Question aboutOperation(Judged judged, Operation operation, String reveal) {
-        long at = Math.min(operation.returnedNanos(), defaultRevealNanos(judged, operation.invokedNanos()));
+        long at = Math.min(
+                operation.returnedNanos(), defaultRevealNanos(judged, operation.invokedNanos()));
         return Question.derived(
                 operation.invokedNanos(),
                 Math.max(at, operation.invokedNanos() + 1),

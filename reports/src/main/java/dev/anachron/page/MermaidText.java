@@ -52,12 +52,16 @@ final class MermaidText {
                 }
                 String label = arrow.message() instanceof Response.Done ? "answer" : arrow.label();
                 text.append("    p" + parties.indexOf(arrow.from()) + head(arrow) + "p"
-                        + parties.indexOf(arrow.to()) + ": " + escaped(label + lateSuffix(arrow, arrows))
+                        + parties.indexOf(arrow.to()) + ": "
+                        + escaped(label + lateSuffix(arrow, arrows))
                         + "\n");
             }
             waiting.forEach(request -> text.append(note(request, words, parties)));
             String leftOut = diagrams.get(i).leftOut().text();
-            text.append(leftOut.isEmpty() ? "" : noteAcrossAll + escaped("Left out: " + leftOut) + "\n");
+            text.append(
+                    leftOut.isEmpty()
+                            ? ""
+                            : noteAcrossAll + escaped("Left out: " + leftOut) + "\n");
         }
         return text.toString();
     }
@@ -95,7 +99,8 @@ final class MermaidText {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             boolean colon = text.startsWith(": ", i) && !text.startsWith("wrap", i - 4);
-            boolean plain = Character.isLetterOrDigit(c) || SAFE_CHARACTERS.indexOf(c) >= 0 || c > '\u00a0';
+            boolean plain =
+                    Character.isLetterOrDigit(c) || SAFE_CHARACTERS.indexOf(c) >= 0 || c > '\u00a0';
             safe.append(plain || colon ? String.valueOf(c) : "#" + (int) c + ";");
         }
         return text.isBlank() ? "#32;" : safe.toString();

@@ -46,7 +46,8 @@ public final class RealView {
                 comparison,
                 variant -> Stream.concat(variant.real().stream(), variant.simulated().stream())
                         .anyMatch(RunSample::faultMissed));
-        String text = withoutSuccess.size() == comparison.variants().size() ? "" : agreement(comparison);
+        String text =
+                withoutSuccess.size() == comparison.variants().size() ? "" : agreement(comparison);
         if (!withoutSuccess.isEmpty()) {
             text += " No real operation succeeded in " + Texts.names(withoutSuccess)
                     + ", so no verdict can be compared.";
@@ -75,7 +76,9 @@ public final class RealView {
                         measurement.disagrees() && measurement.quantity().dependsOnMachine());
         return "The simulation " + (disagreements.isEmpty() ? "agrees" : "disagrees") + " with "
                 + servers(comparison)
-                + (disagreements.isEmpty() ? "." : " on " + String.join("; on ", disagreements) + ".")
+                + (disagreements.isEmpty()
+                        ? "."
+                        : " on " + String.join("; on ", disagreements) + ".")
                 + (latencies ? " Latencies differ; the real ones depend on this machine." : "")
                 + busyNotice(comparison);
     }

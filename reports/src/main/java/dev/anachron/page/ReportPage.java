@@ -94,9 +94,13 @@ public final class ReportPage {
         if (runs()) {
             boolean both = EngineFile.JAVASCRIPT.isThere();
             String instead = "  holder.dataset.instead = '" + ENGINE_IN_JAVASCRIPT + "';\n";
-            scripts.put(ENGINE, engineLoaderScript(EngineFile.WEBASSEMBLY, "wasm", both ? instead : ""));
+            scripts.put(
+                    ENGINE,
+                    engineLoaderScript(EngineFile.WEBASSEMBLY, "wasm", both ? instead : ""));
             if (both) {
-                scripts.put(ENGINE_IN_JAVASCRIPT, engineLoaderScript(EngineFile.JAVASCRIPT, "javascript", ""));
+                scripts.put(
+                        ENGINE_IN_JAVASCRIPT,
+                        engineLoaderScript(EngineFile.JAVASCRIPT, "javascript", ""));
             }
         }
         return scripts;

@@ -43,7 +43,9 @@ final class ScriptLinker {
         ScriptLinker linker = new ScriptLinker(sources);
         linker.add(entry);
         return "(() => {\n'use strict';\n"
-                + (linker.exportedNames.isEmpty() ? "" : "let " + String.join(",", linker.exportedNames) + ";\n")
+                + (linker.exportedNames.isEmpty()
+                        ? ""
+                        : "let " + String.join(",", linker.exportedNames) + ";\n")
                 + linker.script + "})();\n";
     }
 
@@ -51,7 +53,8 @@ final class ScriptLinker {
     private void add(String module) {
         if (importChain.contains(module)) {
             throw new IllegalStateException(String.join(
-                            " → ", importChain.subList(importChain.indexOf(module), importChain.size()))
+                            " → ",
+                            importChain.subList(importChain.indexOf(module), importChain.size()))
                     + " → " + module + " is a circle of imports");
         }
         if (!linkedModules.add(module)) {
@@ -68,7 +71,8 @@ final class ScriptLinker {
                 body.append(line.substring("export ".length())).append('\n');
             } else {
                 boolean plain = SQUEEZABLE_LINE.matcher(line).matches();
-                body.append(plain ? NEEDLESS_SPACE.matcher(line).replaceAll("") : line).append('\n');
+                body.append(plain ? NEEDLESS_SPACE.matcher(line).replaceAll("") : line)
+                        .append('\n');
             }
         }
         importChain.remove(module);

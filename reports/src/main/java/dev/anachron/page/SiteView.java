@@ -231,7 +231,9 @@ public record SiteView(
                     .toList();
             return page.shownPictures().stream()
                     .findFirst()
-                    .or(() -> PREFERRED_CHARTS.stream().flatMap(name -> named(all, name)).findFirst())
+                    .or(() -> PREFERRED_CHARTS.stream()
+                            .flatMap(name -> named(all, name))
+                            .findFirst())
                     .filter(picture -> Pictures.canPaint())
                     .map(picture -> of(picture.figure()))
                     .orElse(new Thumbnail("", "", ""));

@@ -51,7 +51,8 @@ final class EventRows {
             if (windowIndex == windows.size() && !messages.hasRowUnderWay()) {
                 break;
             }
-            boolean inWindow = windowIndex < windows.size() && number >= windows.get(windowIndex).firstEvent();
+            boolean inWindow = windowIndex < windows.size()
+                    && number >= windows.get(windowIndex).firstEvent();
             int row = messages.row(event, inWindow);
             if (inWindow) {
                 add(event, row);
@@ -89,7 +90,8 @@ final class EventRows {
         if (event instanceof Dropped dropped) {
             return partyNumber.applyAsInt(dropped.to());
         }
-        return parties.computeIfAbsent(event.place(), name -> partyNumber.applyAsInt(new NodeId(name)));
+        return parties.computeIfAbsent(
+                event.place(), name -> partyNumber.applyAsInt(new NodeId(name)));
     }
 
     private int link(TraceEvent event) {

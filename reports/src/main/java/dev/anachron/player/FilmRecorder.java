@@ -188,7 +188,10 @@ public final class FilmRecorder {
                         fault.label(),
                         fault.type(),
                         splits(fault),
-                        fault.parties().stream().map(this::partyNumber).distinct().toList(),
+                        fault.parties().stream()
+                                .map(this::partyNumber)
+                                .distinct()
+                                .toList(),
                         fault.hadEffect(),
                         number(fault)))
                 .toList();

@@ -128,9 +128,12 @@ final class HoldingRows {
                 track.nothing(atNanos);
                 return;
             }
-            List<Value> shown = reportedValue == null || (none && derivedValues.equals(List.of(DELETED)))
-                    ? derivedValues
-                    : reportedValue instanceof Value.Siblings siblings ? siblings.values() : List.of(reportedValue);
+            List<Value> shown =
+                    reportedValue == null || (none && derivedValues.equals(List.of(DELETED)))
+                            ? derivedValues
+                            : reportedValue instanceof Value.Siblings siblings
+                                    ? siblings.values()
+                                    : List.of(reportedValue);
             track.step(
                     atNanos,
                     versions.isEmpty() ? null : HeldVersions.of(versions),
@@ -237,8 +240,8 @@ final class HoldingRows {
                     last.put(command.key(), store.apply(command, apply.entry()).cell());
                 }
             }
-            last.forEach((key, cell) ->
-                    copyAt(held, key, next.node()).only(next.atNanos(), cell.version(), cell.value()));
+            last.forEach((key, cell) -> copyAt(held, key, next.node())
+                    .only(next.atNanos(), cell.version(), cell.value()));
         }
 
         private void applied(long atNanos, NodeId node, Version version, Command command) {
@@ -281,7 +284,8 @@ final class HoldingRows {
         return remaining;
     }
 
-    private Held copyAt(SortedMap<String, SortedMap<NodeId, Held>> copies, String key, NodeId node) {
+    private Held copyAt(
+            SortedMap<String, SortedMap<NodeId, Held>> copies, String key, NodeId node) {
         return copies.computeIfAbsent(key, _ -> new TreeMap<>())
                 .computeIfAbsent(node, _ -> new Held());
     }

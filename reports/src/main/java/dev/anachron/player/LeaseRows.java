@@ -33,7 +33,11 @@ final class LeaseRows {
                         leased.node(), leased.name(), lease.byWallClock(), lease.backing());
                 long trueEndNanos = clocks.whenShows(
                         leased.node(), lease.byWallClock(), lease.untilNanos(), leased.atNanos());
-                track(name).step(leased.atNanos(), lease.untilNanos(), ClockRows.orNever(trueEndNanos));
+                track(name)
+                        .step(
+                                leased.atNanos(),
+                                lease.untilNanos(),
+                                ClockRows.orNever(trueEndNanos));
             } else {
                 leases.keySet().stream()
                         .filter(name -> name.party().equals(leased.node())

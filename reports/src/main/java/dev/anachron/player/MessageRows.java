@@ -85,10 +85,14 @@ final class MessageRows {
                 yield row;
             }
             case Delivered delivered -> {
-                Envelope envelope = new Envelope(delivered.id(), delivered.from(), delivered.to(), delivered.message());
+                Envelope envelope = new Envelope(
+                        delivered.id(), delivered.from(), delivered.to(), delivered.message());
                 int row = rowOfEnding(envelope, inWindow, delivered.arrivedNanos());
                 if (row >= 0) {
-                    end(row, delivered.atNanos(), fate.get(row) == DUPLICATE ? DUPLICATE : DELIVERED);
+                    end(
+                            row,
+                            delivered.atNanos(),
+                            fate.get(row) == DUPLICATE ? DUPLICATE : DELIVERED);
                     arrived.set(row, delivered.arrivedNanos() - sent.get(row));
                 }
                 yield row;
@@ -111,7 +115,9 @@ final class MessageRows {
         Begun begin = sendings.get(envelope.id);
         if (begin != null && begin.row >= 0) {
             boolean first = fate.get(begin.row) == UNDER_WAY;
-            return first || !inWindow ? (first ? begin.row : NONE) : copy(envelope, begin.sentNanos);
+            return first || !inWindow
+                    ? (first ? begin.row : NONE)
+                    : copy(envelope, begin.sentNanos);
         }
         sendings.remove(
                 envelope.id); // the message has no row, and only a copy would need the time again

@@ -79,7 +79,8 @@ record NodeStateRecorder(ToIntFunction<NodeId> place) {
         Column position = new Column();
         Column epoch = new Column();
         Column count = new Column();
-        for (long word : distinctWords(holdings.stream().map(NodeStates.Holding::version).toList())) {
+        for (long word :
+                distinctWords(holdings.stream().map(NodeStates.Holding::version).toList())) {
             HeldVersions held = words.source(word, HeldVersions.class);
             text.add(word);
             times.add(

@@ -17,7 +17,8 @@ final class TimeoutRows {
 
     private TimeoutRows() {}
 
-    static List<NodeStates.Timeouts> of(States states, Tracks tracks, ToIntFunction<NodeId> partyNumber) {
+    static List<NodeStates.Timeouts> of(
+            States states, Tracks tracks, ToIntFunction<NodeId> partyNumber) {
         Map<NodeId, Track> byNode = new LinkedHashMap<>();
         for (States.Timeout timeout : states.timeouts()) {
             step(byNode.computeIfAbsent(timeout.node(), _ -> tracks.create(4)), timeout);

@@ -37,7 +37,9 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
                 .filter(focus -> !onlyKeptSiblings(focus))
                 .map(focus -> new Failure(
                         judged,
-                        ofVariant.wrong() ? ofVariant.subject() : focus.finding().subject(),
+                        ofVariant.wrong()
+                                ? ofVariant.subject()
+                                : focus.finding().subject(),
                         summary));
     }
 

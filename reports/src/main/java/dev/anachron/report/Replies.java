@@ -30,11 +30,12 @@ public enum Replies {
             if (event instanceof Sent sent
                     && sent.message() instanceof Request asked
                     && asked.command().equals(request.command())) {
-                unansweredAttempts.put(List.of(sent.to(), asked.serial(), asked.attempt()), sent.atNanos());
+                unansweredAttempts.put(
+                        List.of(sent.to(), asked.serial(), asked.attempt()), sent.atNanos());
             } else if (event instanceof Delivered got) {
                 Long sentNanos = Refusals.of(got.message())
-                        .map(no ->
-                                unansweredAttempts.remove(List.<Object>of(got.from(), no.serial(), no.attempt())))
+                        .map(no -> unansweredAttempts.remove(
+                                List.<Object>of(got.from(), no.serial(), no.attempt())))
                         .orElse(null);
                 if (sentNanos != null) {
                     slowestNanos = Math.max(slowestNanos, got.atNanos() - sentNanos);

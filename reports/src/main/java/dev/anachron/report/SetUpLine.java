@@ -199,7 +199,8 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                 value -> value.rank() == Rank.DEFAULT);
         for (Predicate<SetupValue> isDispensable : dispensable) {
             for (int i = remaining.size() - 1; i >= 0 && !fits.test(joined(remaining)); i--) {
-                if (isDispensable.test(remaining.get(i)) && remaining.get(i).topic() != Topic.READS) {
+                if (isDispensable.test(remaining.get(i))
+                        && remaining.get(i).topic() != Topic.READS) {
                     remaining.remove(i);
                 }
             }

@@ -143,7 +143,8 @@ public final class ShownRequests {
         ToLongFunction<Operation> faultsAround = faultsThroughout(sorted, faults);
         Set<Integer> overlapping = Overlaps.among(run.history().operations());
         return sorted.stream()
-                .filter(operation -> Math.abs(operation.latencyNanos() - nanos) <= nanos / TOLERANCE_DIVISOR)
+                .filter(operation ->
+                        Math.abs(operation.latencyNanos() - nanos) <= nanos / TOLERANCE_DIVISOR)
                 .min(Comparator.comparing(
                                 (Operation operation) -> stopsAround.applyAsLong(operation) == 0)
                         .thenComparing(operation -> faultsAround.applyAsLong(operation) == 0)

@@ -69,8 +69,9 @@ final class StepMessages {
             clients.forEach(client -> byClient.put(client, new ArrayList<>()));
             trace.events().stream()
                     .takeWhile(event -> event.atNanos() <= untilNanos)
-                    .forEach(event ->
-                            client(event).map(byClient::get).ifPresent(ofClient -> ofClient.add(event)));
+                    .forEach(event -> client(event)
+                            .map(byClient::get)
+                            .ifPresent(ofClient -> ofClient.add(event)));
             exchanged = byClient;
         }
         List<TraceEvent> ofClient = exchanged.getOrDefault(step.client(), List.of());

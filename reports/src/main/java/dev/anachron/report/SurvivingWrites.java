@@ -35,7 +35,8 @@ record SurvivingWrites(Judged judged) {
         if (runs.stream().anyMatch(run -> !Losses.writes(run.dossier()).isEmpty())) {
             return Stream.empty();
         }
-        boolean withoutExpectations = runs.stream().allMatch(run -> run.expectations().isEmpty());
+        boolean withoutExpectations =
+                runs.stream().allMatch(run -> run.expectations().isEmpty());
         // The author of a power cut in any variant knows that fault already.
         boolean cutsPower = runs.stream()
                 .flatMap(run -> run.faults().stream())

@@ -125,7 +125,8 @@ final class UnintendedEffects {
     }
 
     /** A sentence after a space on what the asked node did with the read; empty if that explains nothing. */
-    private static String explanation(Operation read, NodeId asked, boolean needsLeader, Dossier run) {
+    private static String explanation(
+            Operation read, NodeId asked, boolean needsLeader, Dossier run) {
         Set<Integer> requests = new TreeSet<>();
         List<Sent> reactions = new ArrayList<>();
         boolean askedAgain = false;

@@ -94,7 +94,8 @@ public final class UnmeasuredTime {
                 .map(Outage::time)
                 .filter(outage -> outage.within(window(judged)).nanos() < outage.nanos())
                 .anyMatch(outage -> {
-                    boolean beforeFirstLeader = Math.max(strike.fromNanos(), outage.fromNanos()) < firstLeaderNanos;
+                    boolean beforeFirstLeader =
+                            Math.max(strike.fromNanos(), outage.fromNanos()) < firstLeaderNanos;
                     long nanos = strike.overlapNanos(outage.fromNanos(), outage.toNanos());
                     return beforeFirstLeader ? nanos >= Outages.NOTABLE_NANOS : nanos > 0;
                 });

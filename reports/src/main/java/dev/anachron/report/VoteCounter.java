@@ -82,7 +82,8 @@ final class VoteCounter {
             case Noted noted when noted.fact() instanceof Fact.Role role -> follow(noted, role);
             case Noted noted
             when noted.fact() instanceof Fact.Voted ->
-                find(byRequestInput, noted.cause()).ifPresent(tally -> tally.voted.add(noted.node()));
+                find(byRequestInput, noted.cause())
+                        .ifPresent(tally -> tally.voted.add(noted.node()));
             case Sent sent -> {
                 find(byCandidacyInput, sent.cause())
                         .filter(tally -> tally.began.node().equals(sent.from()))

@@ -81,8 +81,8 @@ public record Warning(Kind kind, String variant, String text, String ofAnySeed, 
 
     /** Lists each warning once, after the names of the variants or settings that have it, unless all do. */
     public static List<String> sentences(Map<String, List<Warning>> byName) {
-        boolean all =
-                byName.values().stream().allMatch(warnings -> warnings.stream().anyMatch(Warning::onlyIfAll));
+        boolean all = byName.values().stream()
+                .allMatch(warnings -> warnings.stream().anyMatch(Warning::onlyIfAll));
         Map<String, List<String>> byText = new LinkedHashMap<>();
         byName.forEach((name, warnings) -> warnings.stream()
                 .filter(warning -> all || !warning.onlyIfAll)

@@ -179,7 +179,12 @@ public final class HistoryEdn {
     }
 
     private void line(
-            long atNanos, String process, String type, String function, String value, String extraKeys)
+            long atNanos,
+            String process,
+            String type,
+            String function,
+            String value,
+            String extraKeys)
             throws IOException {
         out.write("{:index " + index + ", :time " + atNanos + ", :process " + process + ", :type :"
                 + type + ", :f :" + function + ", :value " + value + extraKeys + "}\n");

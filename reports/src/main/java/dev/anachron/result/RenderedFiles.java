@@ -78,7 +78,8 @@ public final class RenderedFiles {
         page.slides()
                 .of("")
                 .forEach(named -> common.put(
-                        named.name(), slides.computeIfAbsent(named.slide(), ofVariant -> ofVariant::drawing)));
+                        named.name(),
+                        slides.computeIfAbsent(named.slide(), ofVariant -> ofVariant::drawing)));
         common.putAll(drawings(page.pictures(), scenario));
         rendered.add("", common);
         boolean hasSeveralVariants = page.variants().size() > 1;
@@ -86,7 +87,8 @@ public final class RenderedFiles {
             String folder = hasSeveralVariants ? variant.row().name() + "/" : "";
             Map<String, Supplier<Drawing>> ofVariant = drawings(variant.charts(), scenario);
             if (variant.steps().kind() == PictureKind.STEPS) {
-                ofVariant.put(Rendering.STEPS, () -> FirstPicture.steps(page, variant).drawing());
+                ofVariant.put(
+                        Rendering.STEPS, () -> FirstPicture.steps(page, variant).drawing());
             }
             page.slides()
                     .of(variant.row().name())

@@ -90,7 +90,8 @@ final class ReportMigration {
             String family = published.path("family").asString("");
             List<String> names =
                     SweepJson.texts(stored).stream().map(family::concat).toList();
-            List<String> currentNames = names.stream().map(StoredPercentiles::name).toList();
+            List<String> currentNames =
+                    names.stream().map(StoredPercentiles::name).toList();
             if (!currentNames.equals(names)) {
                 currentNames.forEach(published.put("family", "").putArray("measures")::add);
             }

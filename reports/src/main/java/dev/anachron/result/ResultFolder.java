@@ -108,7 +108,8 @@ public final class ResultFolder {
 
     private static List<String> filesOfResult(Path givenPath, String scenario)
             throws IOException, CannotWriteException {
-        if (WrittenFiles.hasChecksums(givenPath) && !Files.exists(givenPath.resolve(ResultFiles.RESULT))) {
+        if (WrittenFiles.hasChecksums(givenPath)
+                && !Files.exists(givenPath.resolve(ResultFiles.RESULT))) {
             return List.of();
         }
         StoredResult stored = storedIn(givenPath);

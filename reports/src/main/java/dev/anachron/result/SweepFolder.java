@@ -50,6 +50,7 @@ public final class SweepFolder implements AutoCloseable {
     private static final String DESIGN = "design.json";
     /** Runs that finished before those of an earlier seed, saved when the sweep is interrupted. */
     private static final String EARLY = "early.jsonl";
+
     private static final String RUNNING = "running";
     /** A temporary file, which is written and then renamed. */
     private static final String CUT = "cut.jsonl";
@@ -352,7 +353,8 @@ public final class SweepFolder implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        if (!runsInMemory.isEmpty() && runsInMemory.get(cell).size() < KEPT_AT_MOST / runsInMemory.size()) {
+        if (!runsInMemory.isEmpty()
+                && runsInMemory.get(cell).size() < KEPT_AT_MOST / runsInMemory.size()) {
             runsInMemory.get(cell).add(run);
         } else {
             runsInMemory.clear();

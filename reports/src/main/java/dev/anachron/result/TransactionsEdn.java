@@ -133,7 +133,8 @@ final class TransactionsEdn {
                         : failed ? ", :error :no-answer" : "");
     }
 
-    private void line(Attempt attempt, int process, String type, String extraKeys) throws IOException {
+    private void line(Attempt attempt, int process, String type, String extraKeys)
+            throws IOException {
         List<MicroOperation> micros = attempt.micros();
         boolean answered = type.equals("ok");
         out.append("{:index ").append(Long.toString(index));

@@ -77,8 +77,8 @@ final class WrittenFiles {
         }
         String other = lines.getFirst().substring(HEADING.length());
         if (!other.equals(written.kind) && !written.paths().isEmpty()) {
-            throw new CannotWriteException(
-                    givenPath + " holds " + other + ", not " + written.kind + "; choose another --out");
+            throw new CannotWriteException(givenPath + " holds " + other + ", not " + written.kind
+                    + "; choose another --out");
         }
         return written;
     }

@@ -144,7 +144,9 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
                     quantity.unit(),
                     atLeast && Double.isFinite(mean) ? Mark.AT_LEAST : Mark.EXACT,
                     known.getMin() < 0 ? mean - halfWidth : Math.max(0, mean - halfWidth),
-                    quantity.unit().equals("%") ? Math.min(100, mean + halfWidth) : mean + halfWidth);
+                    quantity.unit().equals("%")
+                            ? Math.min(100, mean + halfWidth)
+                            : mean + halfWidth);
         }
     }
 }

@@ -66,8 +66,9 @@ record SweepTables(List<Tally> tallies, Curves curves) {
         return new ResultTables(
                 tallies.stream().allMatch(Tally::isPooled)
                         ? requests
-                        : requests.withMeans(
-                                settings.keySet().stream().flatMap(this::meanRows).toList()),
+                        : requests.withMeans(settings.keySet().stream()
+                                .flatMap(this::meanRows)
+                                .toList()),
                 settings.keySet().stream()
                         .map(setting -> outcome(setting, asked))
                         .toList(),

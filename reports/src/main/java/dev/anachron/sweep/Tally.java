@@ -118,8 +118,9 @@ public final class Tally {
             clients.addAll(ran.table().clients());
             ran.table()
                     .numbers()
-                    .forEach((name, number) ->
-                            tableNumbers.computeIfAbsent(name, _ -> new Moments()).add(number));
+                    .forEach((name, number) -> tableNumbers
+                            .computeIfAbsent(name, _ -> new Moments())
+                            .add(number));
             outage = longer(outage, ran.table().outage());
             ran.marks()
                     .failures()
@@ -141,7 +142,8 @@ public final class Tally {
                     .forEach((name, number) ->
                             measures.computeIfAbsent(name, _ -> new Spread()).add(number));
             for (Unmet missed : ran.unmet()) {
-                seedsOf(missed.undecided() ? undecidedExpectations : unmet, missed.expect()).add(run);
+                seedsOf(missed.undecided() ? undecidedExpectations : unmet, missed.expect())
+                        .add(run);
             }
             if (cell.expectations().isEmpty()
                     && ran.violated().isEmpty()
@@ -415,7 +417,8 @@ public final class Tally {
             if (expected.sometimes() ? met() > 0 : met() + untested.count() == runs) {
                 return SearchOutcome.MET;
             }
-            boolean mayStillBeMet = expected.sometimes() ? undecided.count() > 0 : unmet.count() == 0;
+            boolean mayStillBeMet =
+                    expected.sometimes() ? undecided.count() > 0 : unmet.count() == 0;
             return mayStillBeMet ? SearchOutcome.UNDECIDED : SearchOutcome.NOT_MET;
         }
     }

@@ -193,7 +193,9 @@ final class Anachron {
             layout.line(group.task() + ":");
             for (Class<?> type : group.commands()) {
                 Command command = type.getAnnotation(Command.class);
-                layout.line(Layout.padded("  " + command.name(), NAME_COLUMN), command.description()[0]);
+                layout.line(
+                        Layout.padded("  " + command.name(), NAME_COLUMN),
+                        command.description()[0]);
             }
         }
         return text.toString();
@@ -254,7 +256,9 @@ final class Anachron {
             if (selected.getCommand() instanceof Subcommand command) {
                 command.tellReplaced();
             }
-            protocols.remarks().forEach(remark -> selected.getErr().println("Note: " + remark + "."));
+            protocols
+                    .remarks()
+                    .forEach(remark -> selected.getErr().println("Note: " + remark + "."));
             protocols.close();
         }
     }

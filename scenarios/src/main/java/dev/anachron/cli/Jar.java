@@ -21,8 +21,9 @@ public final class Jar {
     private Jar() {}
 
     public static void main(String[] args) throws InterruptedException {
-        Optional<String> jar =
-                args.length > 0 && LONG_COMMANDS.contains(args[0]) ? jarWithoutOptions() : Optional.empty();
+        Optional<String> jar = args.length > 0 && LONG_COMMANDS.contains(args[0])
+                ? jarWithoutOptions()
+                : Optional.empty();
         if (jar.isEmpty()) {
             Main.main(args);
             return;

@@ -98,8 +98,9 @@ final class PastedArguments {
         }
         String rest = word + "\0" + String.join("\0", unread) + "\0";
         int close = closingQuote(rest, open);
-        boolean ownText =
-                open > 0 && pendingOption() != null && (close < word.length() || word.contains(" "));
+        boolean ownText = open > 0
+                && pendingOption() != null
+                && (close < word.length() || word.contains(" "));
         if (close < 0 || ownText) {
             return false;
         }

@@ -59,7 +59,11 @@ public enum Function {
 
     /** {@code compareAndSet} and {@code COMPARE_AND_SET} in the form {@code compare-and-set}. */
     private static String hyphened(String name) {
-        return CAMEL_HUMP.matcher(name).replaceAll("$1-").replace('_', '-').toLowerCase(Locale.ROOT);
+        return CAMEL_HUMP
+                .matcher(name)
+                .replaceAll("$1-")
+                .replace('_', '-')
+                .toLowerCase(Locale.ROOT);
     }
 
     /**

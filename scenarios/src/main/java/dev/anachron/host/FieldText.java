@@ -94,7 +94,9 @@ public final class FieldText {
     String content(Object object) {
         if (object instanceof Message message) {
             String text = StoredText.of(message);
-            return (text.startsWith(message.type()) ? text.substring(message.type().length()) : text)
+            return (text.startsWith(message.type())
+                            ? text.substring(message.type().length())
+                            : text)
                     .strip();
         }
         return hasOwnFields(object) ? fields(object, 1) : text(object, 1);
@@ -204,8 +206,8 @@ public final class FieldText {
             return items.toString();
         }
         List<String> more = items.subList(SHOWN_ITEMS, items.size());
-        return "[" + String.join(", ", items.subList(0, SHOWN_ITEMS)) + " and " + more.size() + " more "
-                + checksum(more.toString()) + "]";
+        return "[" + String.join(", ", items.subList(0, SHOWN_ITEMS)) + " and " + more.size()
+                + " more " + checksum(more.toString()) + "]";
     }
 
     private String fields(Object object, int depth) {

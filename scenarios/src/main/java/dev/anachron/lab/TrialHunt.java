@@ -37,7 +37,8 @@ record TrialHunt(EditableScenario draft, List<String> promises) {
                     null,
                     new Hunt.Watcher() {});
             if (result.outcome() == SearchOutcome.NOT_MET) {
-                throw new AssertionError(failureMessage(hunt, result.failedRuns().getFirst(), seed));
+                throw new AssertionError(
+                        failureMessage(hunt, result.failedRuns().getFirst(), seed));
             }
             if (result.outcome() == SearchOutcome.UNDECIDED) {
                 throw new AssertionError("The hunt of " + runs + " runs is undecided: "

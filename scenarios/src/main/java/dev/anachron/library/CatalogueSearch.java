@@ -96,7 +96,8 @@ public final class CatalogueSearch {
     }
 
     private static double rarity(Pattern stem, List<Words> all) {
-        long scenariosWithIt = all.stream().filter(words -> words.weight(stem) > 0).count();
+        long scenariosWithIt =
+                all.stream().filter(words -> words.weight(stem) > 0).count();
         return StrictMath.log((all.size() + 1.0) / Math.max(1, scenariosWithIt));
     }
 

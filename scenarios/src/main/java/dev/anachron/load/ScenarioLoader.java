@@ -112,8 +112,9 @@ public final class ScenarioLoader {
         SweepSection.read(root, problems);
         WrittenFor writtenFor = writtenFor(top);
 
-        VariantsReader.Variants variants =
-                new VariantsReader(root, head, textReader, writtenFor, catalogues).read(selected, problems);
+        VariantsReader.Variants variants = new VariantsReader(
+                        root, head, textReader, writtenFor, catalogues)
+                .read(selected, problems);
         textReader.checkSlides(variants.all(), variants.changed(), source.file());
         InvalidScenarioException.throwIfAny(problems);
         // A key may be meant for a variant that does not run this time.

@@ -78,7 +78,9 @@ public final class SweepLoader {
                                     || combinations.getFirst().stream()
                                             .anyMatch(set ->
                                                     isIn(SetOption.path(set), repetition.within()));
-                    if (!setByVariant && isIn(target, section.key()) && !repeated.contains(repetition)) {
+                    if (!setByVariant
+                            && isIn(target, section.key())
+                            && !repeated.contains(repetition)) {
                         repeatIfValid(repetition, place, combinations);
                     }
                 }

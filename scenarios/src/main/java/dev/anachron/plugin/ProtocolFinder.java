@@ -28,8 +28,7 @@ final class ProtocolFinder {
 
     record Found(Path place, Protocol protocol) {}
 
-    ProtocolFinder(List<CodeLocation> places, ClassLoader loader)
-            throws UnusableProtocolException {
+    ProtocolFinder(List<CodeLocation> places, ClassLoader loader) throws UnusableProtocolException {
         this.loader = loader;
         this.libraries = new ArrayList<>(places);
         List<String> names = new ArrayList<>(List.of("dev.anachron."));

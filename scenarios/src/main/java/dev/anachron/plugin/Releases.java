@@ -51,7 +51,8 @@ final class Releases implements Protocol {
                 names.getFirst(),
                 names,
                 "The release of the library, among those given with --with.");
-        return Stream.concat(defaultCopy.settings().stream(), Stream.of(release)).toList();
+        return Stream.concat(defaultCopy.settings().stream(), Stream.of(release))
+                .toList();
     }
 
     private Protocol each(UnaryOperator<Protocol> change) {

@@ -96,7 +96,11 @@ final class CallRewriter extends MethodVisitor {
         }
         if (name.equals(CONSTRUCTOR)) {
             super.visitMethodInsn(
-                    opcode, Substitutes.subclass(owner), name, pushDefault(owner, descriptor), false);
+                    opcode,
+                    Substitutes.subclass(owner),
+                    name,
+                    pushDefault(owner, descriptor),
+                    false);
         } else if (!isStatic || !replacedFactory(owner, name, descriptor)) {
             super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
         }

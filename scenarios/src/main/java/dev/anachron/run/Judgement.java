@@ -163,7 +163,8 @@ public final class Judgement {
                 .anyMatch(checker -> simulated.variant().expects(checker.name())
                         || checker.concerns(simulated.run().history()));
         boolean logs = simulated.variant().setup().usesLogs();
-        return Stream.concat(specific.stream(), models.stream().filter(isAsked.or(model -> !replaces)))
+        return Stream.concat(
+                        specific.stream(), models.stream().filter(isAsked.or(model -> !replaces)))
                 .filter(checker -> !logs || Checkers.appliesToLogs(checker.name()))
                 .toList();
     }

@@ -47,7 +47,8 @@ public final class PureMath {
         0.14798198605116586
     };
     /** Every second coefficient, beginning with the first. */
-    private static final double[] ODD_LOG_TERMS = {LOG_TERMS[0], LOG_TERMS[2], LOG_TERMS[4], LOG_TERMS[6]
+    private static final double[] ODD_LOG_TERMS = {
+        LOG_TERMS[0], LOG_TERMS[2], LOG_TERMS[4], LOG_TERMS[6]
     };
 
     private static final double[] EVEN_LOG_TERMS = {LOG_TERMS[1], LOG_TERMS[3], LOG_TERMS[5]};

@@ -209,7 +209,13 @@ final class Wording implements Description {
 
     @Override
     public Description assign(String key, long number, long other) {
-        startWord().append(key).append("=[").append(number).append(' ').append(other).append(']');
+        startWord()
+                .append(key)
+                .append("=[")
+                .append(number)
+                .append(' ')
+                .append(other)
+                .append(']');
         return this;
     }
 

@@ -51,7 +51,8 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
         if (measure instanceof CountedErrors errors) {
             return errors.example(run);
         }
-        Measure forAllClients = measure instanceof SelectedMeasure selected ? selected.whole() : measure;
+        Measure forAllClients =
+                measure instanceof SelectedMeasure selected ? selected.whole() : measure;
         return forAllClients instanceof StalenessTime staleness
                 ? staleness.example(run, measure.clients())
                 : Waits.evidence(measure.name(), run);

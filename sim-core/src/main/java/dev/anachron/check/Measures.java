@@ -158,7 +158,10 @@ public final class Measures {
         String clients = SelectedMeasure.clientsOf(name);
         return forAllClients == null
                 ? Stream.empty()
-                : Stream.of(clients.isEmpty() ? forAllClients : new SelectedMeasure(forAllClients, clients));
+                : Stream.of(
+                        clients.isEmpty()
+                                ? forAllClients
+                                : new SelectedMeasure(forAllClients, clients));
     }
 
     private Measures() {}

@@ -56,7 +56,9 @@ public final class ProgramOrder {
     /** The moment at which an operation was called. */
     public long called(int place) {
         long nanos = operations.get(place).invokedNanos();
-        return partsPerInstant == 1 ? nanos : (nanos - beginNanos) * partsPerInstant + calledIn[place];
+        return partsPerInstant == 1
+                ? nanos
+                : (nanos - beginNanos) * partsPerInstant + calledIn[place];
     }
 
     /** The moment at which an operation was answered or given up; {@link SimTime#NEVER} if neither happened. */

@@ -158,7 +158,8 @@ public final class WrongAnswers {
     private boolean sumFellSince(Operation before) {
         return (Operations.sum(answer) < Operations.sum(before)
                         || answer.value().equals(Value.NIL))
-                && lackedCommits.stream().anyMatch(commit -> commit.command() instanceof Command.Add);
+                && lackedCommits.stream()
+                        .anyMatch(commit -> commit.command() instanceof Command.Add);
     }
 
     private boolean isLackedChange(Operation operation) {
@@ -222,7 +223,8 @@ public final class WrongAnswers {
                 .findFirst();
         WriteOrder.Write write = order.find(read.version());
         Command command = write == null ? null : write.command();
-        return inserted.or(() -> acknowledgedChange(read.version(), command).filter(this::isOnSameObject))
+        return inserted.or(() ->
+                        acknowledgedChange(read.version(), command).filter(this::isOnSameObject))
                 .map(Change::of)
                 .orElse(
                         read.version().equals(Version.NONE)

@@ -36,6 +36,7 @@ record DriverPolicy(String name, String summary, boolean byDistance, boolean spr
         }
         Distance toPrevious = session.reach().distance(previous);
         Distance toCurrent = session.reach().distance(current);
-        return Distance.ORDER.compare(toPrevious, toCurrent) < 0 || (spreads && toPrevious.isBeside(toCurrent));
+        return Distance.ORDER.compare(toPrevious, toCurrent) < 0
+                || (spreads && toPrevious.isBeside(toCurrent));
     }
 }

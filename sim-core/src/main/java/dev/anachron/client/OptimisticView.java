@@ -51,7 +51,8 @@ final class OptimisticView {
     /** The write failed, so the view forgets the value. Only a replica knows the one before. */
     void failed(Command command) {
         Mine ownWrite = byKey.get(command.key());
-        if (ownWrite != null && (isShown(command, ownWrite) || !(command instanceof Command.Write))) {
+        if (ownWrite != null
+                && (isShown(command, ownWrite) || !(command instanceof Command.Write))) {
             byKey.remove(command.key());
         }
     }

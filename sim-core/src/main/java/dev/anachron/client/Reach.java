@@ -33,7 +33,8 @@ public final class Reach {
                         .sorted(Comparator.comparing(this::distance, Distance.ORDER))
                         .toList()
                 : seen;
-        List<NodeId> routers = ordered.stream().filter(shards.routers()::contains).toList();
+        List<NodeId> routers =
+                ordered.stream().filter(shards.routers()::contains).toList();
         for (Shard shard : shards.all()) {
             byShard.put(shard.name(), routers.isEmpty() ? new ArrayList<>() : routers);
         }

@@ -130,7 +130,9 @@ public final class Simulation {
         if (watch == null || store == null || stateBudget.isOver()) {
             return run;
         }
-        return store.events().size() <= maxWatchedEvents ? run.with(watch.states(SimTime.NEVER)) : run;
+        return store.events().size() <= maxWatchedEvents
+                ? run.with(watch.states(SimTime.NEVER))
+                : run;
     }
 
     private LongConsumer telling(LongConsumer timeListener, Kernel kernel) {

@@ -306,7 +306,10 @@ public final class ShortAnswer {
                 .orElse(List.of());
         List<Claim> selected = new ArrayList<>();
         for (Class<?> kind : mechanism) {
-            steps.last(kind).map(Claim.class::cast).filter(candidates::remove).ifPresent(selected::add);
+            steps.last(kind)
+                    .map(Claim.class::cast)
+                    .filter(candidates::remove)
+                    .ifPresent(selected::add);
         }
         boolean isWait = outcome instanceof OutageClaim
                 && selected.stream().limit(1).noneMatch(CoordinationClaim.class::isInstance);

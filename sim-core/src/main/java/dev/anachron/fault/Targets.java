@@ -68,7 +68,8 @@ public final class Targets {
 
     /** The shard that a word names; empty for none. */
     public static String shard(String word) {
-        return word.substring(Math.min(word.length(), role(word).length() + SHARD_SEPARATOR.length()));
+        return word.substring(
+                Math.min(word.length(), role(word).length() + SHARD_SEPARATOR.length()));
     }
 
     /** The parties of one group, without repetition. */

@@ -99,7 +99,8 @@ public record Topology(
         long nanos = typicalCache.computeIfAbsent(usual.text(), text -> usual.typicalNanos());
         for (Map.Entry<String, Latency> type : types.entrySet()) {
             Latency own = ignored.contains(type.getKey()) ? usual : type.getValue();
-            nanos = Math.max(nanos, typicalCache.computeIfAbsent(own.text(), text -> own.typicalNanos()));
+            nanos = Math.max(
+                    nanos, typicalCache.computeIfAbsent(own.text(), text -> own.typicalNanos()));
         }
         return nanos;
     }

@@ -59,14 +59,18 @@ public final class FaultLine {
     /** "no faults" if only controls run, although the scenario has faults: their results are still divided into phases by those faults. */
     public static String ofControls(List<Variant> running, List<Variant> whole) {
         Predicate<Variant> isControl = variant -> faults(variant).isEmpty();
-        return running.stream().allMatch(isControl) && !whole.stream().allMatch(isControl) ? NONE : "";
+        return running.stream().allMatch(isControl) && !whole.stream().allMatch(isControl)
+                ? NONE
+                : "";
     }
 
     /** The faults of a variant that another one lacks. */
     public static String of(Variant variant, List<Variant> all) {
         if (faults(variant).isEmpty()) {
-            // Say "no faults" if that sets this variant apart from the first one, or from all others.
-            long controlCount = all.stream().filter(other -> faults(other).isEmpty()).count();
+            // Say "no faults" if that sets this variant apart from the first one, or from all
+            // others.
+            long controlCount =
+                    all.stream().filter(other -> faults(other).isEmpty()).count();
             boolean notable = controlCount < all.size()
                     && (controlCount == 1
                             || !faults(all.getFirst()).isEmpty()

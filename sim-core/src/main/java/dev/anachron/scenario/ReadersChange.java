@@ -27,7 +27,8 @@ public final class ReadersChange {
         String variantPrefix = VARIANTS + variant.name() + ".";
         return sets.stream()
                 .filter(set -> set.startsWith(variantPrefix) || reaches(set, variant))
-                .map(set -> set.startsWith(variantPrefix) ? set.substring(variantPrefix.length()) : set)
+                .map(set ->
+                        set.startsWith(variantPrefix) ? set.substring(variantPrefix.length()) : set)
                 .map(set -> words(effective(set, variant)))
                 .toList();
     }

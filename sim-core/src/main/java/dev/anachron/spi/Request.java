@@ -40,7 +40,16 @@ public record Request(
         implements Message {
     private Request with(long newAttempt, Command sent, VersionVector seen, @Nullable NodeId via) {
         return new Request(
-                client, serial, newAttempt, sent, level, atLeast, seen, timestampNanos, forLeader, via);
+                client,
+                serial,
+                newAttempt,
+                sent,
+                level,
+                atLeast,
+                seen,
+                timestampNanos,
+                forLeader,
+                via);
     }
 
     /** This request of a client that has read these versions of the object. */

@@ -57,7 +57,8 @@ final class AcknowledgementCheck implements StepCheck {
         boolean acknowledges = gain != null
                 && node.sends
                 && !node.log.leads()
-                && (last == null || storedEntry(last).position() < storedEntry(gain).position());
+                && (last == null
+                        || storedEntry(last).position() < storedEntry(gain).position());
         acknowledged[node.index] = acknowledges ? gain : last;
         gain = null;
         loss = null;
@@ -72,8 +73,8 @@ final class AcknowledgementCheck implements StepCheck {
     }
 
     private void report(Noted lastAcknowledged, Noted lossFact, NodeSteps node) {
-        String what =
-                storedEntry(lastAcknowledged) + ", which it had acknowledged at " + SimTime.moment(lastAcknowledged.atNanos());
+        String what = storedEntry(lastAcknowledged) + ", which it had acknowledged at "
+                + SimTime.moment(lastAcknowledged.atNanos());
         if (lossFact.fact() instanceof Fact.Recover) {
             group.report(
                     StepRule.ACKNOWLEDGED_ENTRIES_STAY,

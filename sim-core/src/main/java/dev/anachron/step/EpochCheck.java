@@ -121,7 +121,8 @@ final class EpochCheck implements StepCheck {
             group.report(
                     StepRule.PROMISES_NEVER_FALL,
                     node.id + " " + action + " " + epochText(node, epoch)
-                            + ", but it had promised or accepted " + epochText(node, nodeBounds.promised)
+                            + ", but it had promised or accepted "
+                            + epochText(node, nodeBounds.promised)
                             + " at " + SimTime.moment(nodeBounds.promisedNanos)
                             + node.crashSince(nodeBounds.promisedNanos),
                     nodeBounds.promise,

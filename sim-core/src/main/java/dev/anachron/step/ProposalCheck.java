@@ -116,7 +116,9 @@ final class ProposalCheck implements StepCheck {
                         node.id + " accepted " + ownBallot.text() + " for instance "
                                 + accepted.proposal().position() + ", but "
                                 + other.first().node() + " had accepted " + other.text()
-                                + (sameBallot ? "" : ", and ballot " + lower.number() + " had a quorum"),
+                                + (sameBallot
+                                        ? ""
+                                        : ", and ballot " + lower.number() + " had a quorum"),
                         other.first(),
                         noted);
                 return;
@@ -131,14 +133,17 @@ final class ProposalCheck implements StepCheck {
                 if (belowQuorum(ballot.acceptors(), node) == null) {
                     return;
                 }
-                mostAcceptors = ballot.acceptors().size() > mostAcceptors.size() ? ballot.acceptors() : mostAcceptors;
+                mostAcceptors = ballot.acceptors().size() > mostAcceptors.size()
+                        ? ballot.acceptors()
+                        : mostAcceptors;
             }
         }
         group.report(
                 StepRule.CHOSEN_BY_QUORUM,
                 node.id + " took \"" + ShownText.of(chosen.value()) + "\" for chosen in instance "
                         + chosen.proposal().position()
-                        + ", but in its best ballot it was accepted by " + belowQuorum(mostAcceptors, node),
+                        + ", but in its best ballot it was accepted by "
+                        + belowQuorum(mostAcceptors, node),
                 noted);
     }
 

@@ -89,7 +89,9 @@ final class VoteCheck implements StepCheck {
                     StepRule.ELECTION_RESTRICTION,
                     voteText(voter, vote) + ", although its own log ended with "
                             + voter.log.lastEntry() + " and the candidate's "
-                            + (candidatesLast.position() == 0 ? "was empty" : "with " + candidatesLast),
+                            + (candidatesLast.position() == 0
+                                    ? "was empty"
+                                    : "with " + candidatesLast),
                     election.votes.get(vote.candidate()),
                     noted);
         }

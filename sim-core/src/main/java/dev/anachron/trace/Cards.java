@@ -26,9 +26,12 @@ public final class Cards {
             if (change.atNanos() > untilNanos) {
                 break;
             } else if (change.value() == null
-                    ? fieldsByNode.getOrDefault(change.node(), new TreeMap<>()).containsKey(change.field())
+                    ? fieldsByNode
+                            .getOrDefault(change.node(), new TreeMap<>())
+                            .containsKey(change.field())
                     : wanted.test(change)) {
-                Map<String, Change> fields = fieldsByNode.computeIfAbsent(change.node(), _ -> new TreeMap<>());
+                Map<String, Change> fields =
+                        fieldsByNode.computeIfAbsent(change.node(), _ -> new TreeMap<>());
                 fields.put(change.field(), change);
                 cards.computeIfAbsent(change.node(), _ -> new TreeMap<>())
                         .put(change.atNanos(), List.copyOf(fields.values()));

@@ -74,7 +74,9 @@ public final class LeaderEvents {
 
     public void delivered(long atNanos, long id, NodeId from, NodeId to, Message message) {
         Announcement announcement = announcing.isEmpty() ? null : announcing.get(from);
-        if (announcement != null && id >= announcement.firstId && message.type().equals(announcement.type)) {
+        if (announcement != null
+                && id >= announcement.firstId
+                && message.type().equals(announcement.type)) {
             events.add(new Delivered(atNanos, atNanos, id, from, to, message));
             announcement.informed.add(to);
             if (states.withRole().allMatch(announcement.informed::contains)) {

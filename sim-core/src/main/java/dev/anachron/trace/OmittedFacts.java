@@ -42,7 +42,9 @@ public final class OmittedFacts {
         if (isRemembered(position, nodeFacts.last())) {
             nodeFacts.put(position, noted.fact());
         }
-        return noted.omitted() == 0 ? List.of() : nodeFacts.between(position - noted.omitted(), position);
+        return noted.omitted() == 0
+                ? List.of()
+                : nodeFacts.between(position - noted.omitted(), position);
     }
 
     /** The event that the trace would have for a fact that was omitted before this one. */

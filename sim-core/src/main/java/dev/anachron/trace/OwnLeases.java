@@ -36,7 +36,8 @@ public final class OwnLeases {
                 break;
             } else if (lease == null ? leased.name().equals(names.get(node)) : !lease.backing()) {
                 names.put(node, leased.name());
-                NavigableMap<Long, Standing> standings = all.computeIfAbsent(node, _ -> new TreeMap<>());
+                NavigableMap<Long, Standing> standings =
+                        all.computeIfAbsent(node, _ -> new TreeMap<>());
                 // The lease was extended or ended early, so its earlier expiry is void.
                 if (standings.higherKey(nanos) != null) {
                     standings.remove(standings.lastKey());

@@ -240,7 +240,9 @@ public final class WarsLatencies implements TraceSink {
         for (int i = 0; i < freshFrom.length; i++) {
             Asked write = pairs.get(i / readsPerWrite).write();
             freshFrom[i] = freshFrom(
-                    write, pairs.get((i / readsPerWrite + i % readsPerWrite) % pairs.size()).read());
+                    write,
+                    pairs.get((i / readsPerWrite + i % readsPerWrite) % pairs.size())
+                            .read());
         }
         return new Visibility(
                 freshFrom,

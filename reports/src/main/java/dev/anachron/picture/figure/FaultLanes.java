@@ -35,7 +35,9 @@ record FaultLanes(Figure figure, double width) {
     }
 
     List<Figure.Band> shaded() {
-        return figure.bands().size() > MAX_SHADED && labels().size() > 1 ? List.of() : figure.bands();
+        return figure.bands().size() > MAX_SHADED && labels().size() > 1
+                ? List.of()
+                : figure.bands();
     }
 
     private List<String> labels() {
@@ -67,11 +69,15 @@ record FaultLanes(Figure figure, double width) {
                 canvas.text(LOOK, x, y - 3, line);
             }
             double top = y;
-            canvas.line(Role.GRID, Pen.THIN, Segment.level(plot.x(), plot.right(), top + BAR_HEIGHT / 2));
+            canvas.line(
+                    Role.GRID,
+                    Pen.THIN,
+                    Segment.level(plot.x(), plot.right(), top + BAR_HEIGHT / 2));
             canvas.add(new Mark.Boxes(
                     new Style.Paint(Role.PLAIN, Pen.FULL),
                     bands.stream()
-                            .map(band -> new Box(band.x(), top, Math.max(1.5, band.width()), BAR_HEIGHT))
+                            .map(band ->
+                                    new Box(band.x(), top, Math.max(1.5, band.width()), BAR_HEIGHT))
                             .toList()));
             y += BAR_HEIGHT + GAP;
         }

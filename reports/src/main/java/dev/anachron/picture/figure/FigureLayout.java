@@ -84,7 +84,8 @@ final class FigureLayout {
     private Drawing drawing(double headingBottom, double underPlot, String source) {
         double y = writeLegend(headingBottom);
         double left = plotLeft();
-        SideLabels sideLabels = new SideLabels(figure, page.width() - MARGIN - left - page.width() / 4);
+        SideLabels sideLabels =
+                new SideLabels(figure, page.width() - MARGIN - left - page.width() / 4);
         double width = Math.rint(page.width() - MARGIN - sideLabels.width() - left);
         BandLabels labels = BandLabels.of(figure, left, width, page.width() - MARGIN);
         double top = Math.rint(y + labels.height());

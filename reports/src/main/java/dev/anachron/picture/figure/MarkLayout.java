@@ -169,7 +169,8 @@ final class MarkLayout {
         for (Series.Point point : points.points()) {
             Position at = scale.at(point.at());
             // Of the dots on one spot only the first is drawn. The key packs x and y.
-            if (occupiedSpots.add((Math.round(at.x() / SPOT_SIZE) << 16) + Math.round(at.y() / SPOT_SIZE))
+            if (occupiedSpots.add(
+                            (Math.round(at.x() / SPOT_SIZE) << 16) + Math.round(at.y() / SPOT_SIZE))
                     || point.emphasised()) {
                 (point.emphasised() ? big : plain).add(at);
             }

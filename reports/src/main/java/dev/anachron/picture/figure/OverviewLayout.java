@@ -102,7 +102,8 @@ final class OverviewLayout {
             return List.of();
         }
         List<Figure.Band> shared = faultsPerColumn.getFirst().stream()
-                .filter(fault -> faultsPerColumn.stream().allMatch(faults -> isAmong(fault, faults)))
+                .filter(fault ->
+                        faultsPerColumn.stream().allMatch(faults -> isAmong(fault, faults)))
                 .toList();
         long names = shared.stream().map(Figure.Band::label).distinct().count();
         return names <= MAX_LEGEND_FAULTS ? shared : List.of();

@@ -11,7 +11,8 @@ final class Ticks {
     /** A tick at a fraction of the axis. */
     record Entry(double fraction, String label) {}
 
-    private static final List<Double> PERCENTILE_TICKS = List.of(0.0, 50.0, 90.0, 95.0, 99.0, 99.9, 99.99);
+    private static final List<Double> PERCENTILE_TICKS =
+            List.of(0.0, 50.0, 90.0, 95.0, 99.0, 99.9, 99.99);
 
     private Ticks() {}
 

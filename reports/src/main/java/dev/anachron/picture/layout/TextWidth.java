@@ -35,7 +35,8 @@ public final class TextWidth {
     }
 
     /** The text broken between words. A line that is too long is shortened in its middle. */
-    public static List<String> linesWithEnd(String words, TextStyle look, double width, int maxLines) {
+    public static List<String> linesWithEnd(
+            String words, TextStyle look, double width, int maxLines) {
         return lines(words, look, width, maxLines, line -> {
             int letters = Math.min(line.length(), (int) width);
             while (letters > 3 && look.width(Shortening.of(line, letters)) > width) {
@@ -46,7 +47,11 @@ public final class TextWidth {
     }
 
     private static List<String> lines(
-            String words, TextStyle look, double width, int maxLines, UnaryOperator<String> shortened) {
+            String words,
+            TextStyle look,
+            double width,
+            int maxLines,
+            UnaryOperator<String> shortened) {
         List<String> lines = new ArrayList<>();
         String rest = words.strip();
         while (!rest.isEmpty()) {

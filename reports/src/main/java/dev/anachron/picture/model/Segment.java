@@ -31,8 +31,12 @@ public record Segment(double x, double y, double endX, double endY) {
         double unitY = (endY - y) / length;
         return List.of(
                 at(1),
-                new Position(endX - unitX * HEAD_LENGTH - unitY * 4, endY - unitY * HEAD_LENGTH + unitX * 4),
-                new Position(endX - unitX * HEAD_LENGTH + unitY * 4, endY - unitY * HEAD_LENGTH - unitX * 4));
+                new Position(
+                        endX - unitX * HEAD_LENGTH - unitY * 4,
+                        endY - unitY * HEAD_LENGTH + unitX * 4),
+                new Position(
+                        endX - unitX * HEAD_LENGTH + unitY * 4,
+                        endY - unitY * HEAD_LENGTH - unitX * 4));
     }
 
     /** The pieces of this segment before and after a box. */

@@ -64,7 +64,8 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
                 .map(arrow -> arrow.message().text())
                 .orElse("");
         return incoming.stream()
-                .filter(namesRequest.or(arrow -> arrow.message().text().equals(deciding))
+                .filter(namesRequest
+                        .or(arrow -> arrow.message().text().equals(deciding))
                         .or(arrow -> causes(arrow)
                                 .filter(namesRequest.and(log::changes))
                                 .anyMatch(copy -> copy.from().equals(answer.from()))))
@@ -136,7 +137,8 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
         for (Noted chosen : diagram.judged().trace().events().noted(Fact.Chosen.class)) {
             if (chosen.cause() == last.input()) {
                 return causes(last).noneMatch(log::changes)
-                        && ofSameType(replies, last).allMatch(arrow -> arrow.from().equals(last.from()));
+                        && ofSameType(replies, last)
+                                .allMatch(arrow -> arrow.from().equals(last.from()));
             }
         }
         return false;

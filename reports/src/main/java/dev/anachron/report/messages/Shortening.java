@@ -33,10 +33,13 @@ public final class Shortening {
                 .mapToInt(other -> commonPrefix(text, other))
                 .reduce(0, Math::max);
         int last = text.length() - tailLength;
-        int from = differenceAt < headLength ? last : Math.max(headLength, Math.min(last, differenceAt - tailLength / 2));
+        int from = differenceAt < headLength
+                ? last
+                : Math.max(headLength, Math.min(last, differenceAt - tailLength / 2));
         int to = last - from < 3 ? text.length() : from + tailLength;
         int space = text.indexOf(' ', from - 1);
-        if (space >= 0 && space < (differenceAt < headLength ? to - tailLength / 2 : differenceAt)) {
+        if (space >= 0
+                && space < (differenceAt < headLength ? to - tailLength / 2 : differenceAt)) {
             from = space + 1;
         }
         int headEnd = boundary(text, headLength);

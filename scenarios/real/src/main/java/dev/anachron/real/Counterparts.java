@@ -52,8 +52,8 @@ final class Counterparts {
         allowOnly(network, "setting of the network", NETWORK);
         Mapping links = part(network, "links");
         links.entries()
-                .forEach(link ->
-                        allowOnly(part(links, link.key()), "setting of a link", List.of("latency")));
+                .forEach(link -> allowOnly(
+                        part(links, link.key()), "setting of a link", List.of("latency")));
         if (network.find("fifo") != null && !plan.setup().network().topology().fifo()) {
             refuse(place(network, "fifo"), "'fifo: false'", "TCP keeps the order");
         }

@@ -186,7 +186,8 @@ public final class CheckCommand extends Subcommand {
     /** The findings on the file with another initial value; none if its objects cannot have that. */
     private List<Finding> withInitial(Rereadable content, HistoryFile.As options, String value) {
         try {
-            HistoryFile.As other = new HistoryFile.As(options.format(), options.type(), value, options.timeUnit());
+            HistoryFile.As other =
+                    new HistoryFile.As(options.format(), options.type(), value, options.timeUnit());
             return HistoryJudgement.of(HistoryFile.read(content, other), levels, budget);
         } catch (IllFormedHistoryException e) {
             return List.of();

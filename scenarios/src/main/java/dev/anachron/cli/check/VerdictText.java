@@ -263,7 +263,8 @@ final class VerdictText {
 
     /** A list of names, shortened if it is long, since the map shows them all. */
     private static String listed(List<String> names) {
-        return Enumerations.first(names.size() <= NAMES_AT_MOST ? NAMES_AT_MOST : 3, PromiseNouns.of(names));
+        return Enumerations.first(
+                names.size() <= NAMES_AT_MOST ? NAMES_AT_MOST : 3, PromiseNouns.of(names));
     }
 
     private static boolean untested(Verdict verdict) {

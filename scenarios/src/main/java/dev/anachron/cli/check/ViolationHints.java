@@ -161,7 +161,8 @@ final class ViolationHints {
                 .filter(observer -> mayBeInitial(observer, checker))
                 .findFirst()
                 .filter(observer -> initialValueHelps(edn(valueFound(observer)), checker))
-                .map(observer -> " (If " + observer.command().key() + " held " + edn(valueFound(observer))
+                .map(observer -> " (If " + observer.command().key() + " held "
+                        + edn(valueFound(observer))
                         + " before this history began, say --initial "
                         + Shell.quoted(edn(valueFound(observer))) + "." + orFailure(observer) + ")")
                 .orElse("");
@@ -198,8 +199,9 @@ final class ViolationHints {
     private Stream<Operation> changes(Operation observer) {
         return read.history().operations().stream()
                 .filter(other -> other.command().key().equals(observer.command().key()))
-                .filter(other ->
-                        !other.isRead() && !other.equals(observer) && other.outcome() != Outcome.FAIL);
+                .filter(other -> !other.isRead()
+                        && !other.equals(observer)
+                        && other.outcome() != Outcome.FAIL);
     }
 
     /**

@@ -207,7 +207,8 @@ final class MaelstromArguments {
 
     private String oneOf(String option, String word, List<String> words) {
         if (!words.contains(word)) {
-            throw usageError(option + " cannot be '" + word + "'" + Nearest.expectation(word, words));
+            throw usageError(
+                    option + " cannot be '" + word + "'" + Nearest.expectation(word, words));
         }
         return word;
     }

@@ -33,8 +33,8 @@ record ComparisonText(Terminal terminal) {
     void traces(Optional<TraceDivergence> divergence, String first, String second) {
         if (divergence.isPresent()) {
             terminal.say("  traces: "
-                    + terminal.bold(
-                            "first differ at " + TraceLine.instant(divergence.get().atNanos()))
+                    + terminal.bold("first differ at "
+                            + TraceLine.instant(divergence.get().atNanos()))
                     + ", after " + divergence.get().event() + " identical events");
             new Partings(terminal, "A", "B").printFirst(divergence.get());
         } else if (first.equals(second)) {

@@ -90,7 +90,8 @@ public final class ResultSearch {
     private static String advice(Path given, String command) {
         String name = given.toString();
         boolean catalogued = new Library().names().contains(name);
-        List<Path> results = resultsIn(catalogued || isScenarioName(given) ? Path.of("out", name) : given);
+        List<Path> results =
+                resultsIn(catalogued || isScenarioName(given) ? Path.of("out", name) : given);
         if (!results.isEmpty()) {
             return "is no result folder; type for example: anachron " + command + " "
                     + Shell.quoted(results.getFirst().toString());

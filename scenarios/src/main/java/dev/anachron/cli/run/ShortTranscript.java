@@ -52,7 +52,8 @@ public final class ShortTranscript {
         if (hasStory) {
             printRemarks(main, inHeading ? bothVariants(main) : "");
             story.ifPresentOrElse(
-                    shortStory -> transcript.story(main, shortStory), () -> transcript.fewSteps(main));
+                    shortStory -> transcript.story(main, shortStory),
+                    () -> transcript.fewSteps(main));
         }
         withRemarks.forEach(judged -> printRemarks(judged, ""));
         FittedTable.printBriefly(RunTable.of(report, FittedTable.room(terminal, false)), terminal);

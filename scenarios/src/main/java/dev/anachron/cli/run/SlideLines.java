@@ -55,9 +55,11 @@ final class SlideLines {
     }
 
     /** The first automatic diagram that was written, is crowded, and has no slide of the author in its place. */
-    private static Optional<String> crowded(Report report, List<SlideContent> authored, Path folder) {
+    private static Optional<String> crowded(
+            Report report, List<SlideContent> authored, Path folder) {
         Judged main = report.main();
-        Path mainFolder = report.variants().size() > 1 ? folder.resolve(main.variant().name()) : folder;
+        Path mainFolder =
+                report.variants().size() > 1 ? folder.resolve(main.variant().name()) : folder;
         if (Files.exists(folder.resolve("charts").resolve(MessageSlides.SIDE_BY_SIDE + ".png"))
                 && authored.stream().noneMatch(SlideContent::isValidPair)
                 && MessageSlides.isPairCrowded(report)) {

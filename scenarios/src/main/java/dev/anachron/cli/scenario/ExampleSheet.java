@@ -23,7 +23,9 @@ public final class ExampleSheet {
     private ExampleSheet() {}
 
     public static List<String> lines() {
-        return linesWithMarks().stream().map(line -> line.split(MARK_SEPARATOR, -1)[0]).toList();
+        return linesWithMarks().stream()
+                .map(line -> line.split(MARK_SEPARATOR, -1)[0])
+                .toList();
     }
 
     private static List<String> linesWithMarks() {

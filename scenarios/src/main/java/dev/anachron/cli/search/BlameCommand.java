@@ -70,9 +70,10 @@ public final class BlameCommand extends Subcommand {
         say("  " + BlameText.of(blame));
         for (int suspect = 0; suspect < blame.suspects().size(); suspect++) {
             int index = suspect;
-            boolean inEverySet =
-                    blame.enough().stream().allMatch(faultSet -> faultSet.isEmpty() || faultSet.contains(index));
-            String role = !blame.needs(suspect) ? "innocent " : inEverySet ? "needed   " : "one of   ";
+            boolean inEverySet = blame.enough().stream()
+                    .allMatch(faultSet -> faultSet.isEmpty() || faultSet.contains(index));
+            String role =
+                    !blame.needs(suspect) ? "innocent " : inEverySet ? "needed   " : "one of   ";
             say("    " + role + " " + withTimes(blame.suspects().get(suspect).fault()));
         }
         Missed missed = blame.missed();

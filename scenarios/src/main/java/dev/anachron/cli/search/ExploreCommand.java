@@ -211,8 +211,8 @@ public final class ExploreCommand extends Subcommand {
         Explorer.Watcher watcher = (visited, open, steps) -> line.update(
                 visited,
                 states,
-                () -> visited + " states, " + Math.round(line.perSecond(visited)) + " a second, " + steps
-                        + " steps deep, " + open + " to go on from");
+                () -> visited + " states, " + Math.round(line.perSecond(visited)) + " a second, "
+                        + steps + " steps deep, " + open + " to go on from");
         try {
             return Explorer.explore(yaml, after, bounds, watcher);
         } finally {

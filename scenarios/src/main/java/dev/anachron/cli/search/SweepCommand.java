@@ -105,7 +105,8 @@ public final class SweepCommand extends Subcommand {
         try (Crew<Task, List<Ending>> crew =
                         machines.engine.crew(trials, machines.master, arguments.jobs);
                 SweepFolder sweepFolder = SweepFolder.begin(folder, design, resume)) {
-            sweepFolder.discarded()
+            sweepFolder
+                    .discarded()
                     .ifPresent(why -> terminal()
                             .err()
                             .println("anachron: warning: " + why
@@ -123,7 +124,8 @@ public final class SweepCommand extends Subcommand {
             }
             Summary summary = SweepProgress.writing(terminal(), design, () -> {
                 Summary whole = sweep.summary();
-                sweepFolder.finish(SweepFiles.of(whole, sweepFolder, trials.loaded().resolvedYaml()));
+                sweepFolder.finish(
+                        SweepFiles.of(whole, sweepFolder, trials.loaded().resolvedYaml()));
                 return whole;
             });
             if (!arguments.enough().isPrecise(plan.variables(), summary.tallies())) {
@@ -142,7 +144,11 @@ public final class SweepCommand extends Subcommand {
         return arguments.seeds != null
                 ? arguments.seeds
                 : arguments.enough != null && experiment.section().isPresent()
-                        ? new Span(scenarioSeeds.low(), Math.max(scenarioSeeds.high(), scenarioSeeds.low() + MAX_SEEDS_UNTIL - 1))
+                        ? new Span(
+                                scenarioSeeds.low(),
+                                Math.max(
+                                        scenarioSeeds.high(),
+                                        scenarioSeeds.low() + MAX_SEEDS_UNTIL - 1))
                         : scenarioSeeds;
     }
 

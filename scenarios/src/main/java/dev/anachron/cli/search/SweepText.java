@@ -156,8 +156,8 @@ final class SweepText {
                             tally.vacuous()));
         }
         tally.failed()
-                .forEach((failureKind, seeds) ->
-                        printWithExample(tally, terminal.bad(failureKind) + " " + seeds.count(), seeds));
+                .forEach((failureKind, seeds) -> printWithExample(
+                        tally, terminal.bad(failureKind) + " " + seeds.count(), seeds));
     }
 
     private void printWithExample(Tally tally, String text, Seeds seeds) {

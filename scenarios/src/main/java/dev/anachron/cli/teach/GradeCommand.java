@@ -150,7 +150,9 @@ public final class GradeCommand extends Subcommand {
     }
 
     private GradeFiles files() {
-        return out != null ? new GradeFiles(out) : GradeFiles.of(DEFAULT_OUT, String.valueOf(student));
+        return out != null
+                ? new GradeFiles(out)
+                : GradeFiles.of(DEFAULT_OUT, String.valueOf(student));
     }
 
     private Lab selected(Lab lab) {

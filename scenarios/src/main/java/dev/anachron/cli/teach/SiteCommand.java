@@ -331,7 +331,8 @@ public final class SiteCommand extends Subcommand {
     }
 
     /** Loads all scenarios of the site first, so that errors are found before any run. */
-    private List<Site.Part> loadScenarios() throws UnknownScenarioException, InvalidScenarioException {
+    private List<Site.Part> loadScenarios()
+            throws UnknownScenarioException, InvalidScenarioException {
         Library library = new Library();
         List<Site.Part> parts = new ArrayList<>();
         List<String> taken = new ArrayList<>(List.of("index"));

@@ -117,7 +117,9 @@ public final class FittedTable {
                 end--;
             }
             print(columns.subList(0, end));
-            print(Stream.concat(columns.stream().limit(nameColumns), columns.stream().skip(end))
+            print(Stream.concat(
+                            columns.stream().limit(nameColumns),
+                            columns.stream().skip(end))
                     .toList());
         }
     }
@@ -217,8 +219,9 @@ public final class FittedTable {
             StringBuilder line = new StringBuilder();
             for (int i = 0; i < widths.length; i++) {
                 int cellLine = heading ? number - height + cells.get(i).size() : number;
-                String piece =
-                        0 <= cellLine && cellLine < cells.get(i).size() ? cells.get(i).get(cellLine) : "";
+                String piece = 0 <= cellLine && cellLine < cells.get(i).size()
+                        ? cells.get(i).get(cellLine)
+                        : "";
                 String padding = " ".repeat(Math.max(0, widths[i] - piece.length()));
                 String styled =
                         !piece.isEmpty() && harm.test(columns.get(i)) ? terminal.bad(piece) : piece;

@@ -87,7 +87,8 @@ public final class Headline implements Progress {
                     ? SetUpLine.OfVariants.among(scenario.variants())
                             .heading(text -> layout.fits(start + " · " + text, lines))
                     : "Anachron " + Version.number();
-            String rest = FaultLine.joined(words, FaultLine.ofControls(scenario.variants(), allVariants));
+            String rest =
+                    FaultLine.joined(words, FaultLine.ofControls(scenario.variants(), allVariants));
             layout.line(start + (rest.isEmpty() ? "" : " · " + ControlCharacters.escaped(rest)));
             if (!sets.isEmpty()) {
                 layout.line("with " + String.join(", ", sets));

@@ -90,7 +90,10 @@ public record Layout(PrintWriter out, int width) {
     }
 
     private static int widest(List<List<String>> rows, int column) {
-        return rows.stream().mapToInt(row -> visibleWidth(row.get(column))).max().orElse(0);
+        return rows.stream()
+                .mapToInt(row -> visibleWidth(row.get(column)))
+                .max()
+                .orElse(0);
     }
 
     private static int visibleWidth(String text) {

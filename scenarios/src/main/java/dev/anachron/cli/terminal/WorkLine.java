@@ -27,8 +27,8 @@ public final class WorkLine implements AutoCloseable {
     }
 
     /** Does the work, and shows its line if there is a terminal. */
-    public static <T, E extends Exception> T during(Terminal terminal, String activity, Work<T, E> work)
-            throws E {
+    public static <T, E extends Exception> T during(
+            Terminal terminal, String activity, Work<T, E> work) throws E {
         WorkLine line = onTerminal(terminal, activity);
         try {
             return work.run();

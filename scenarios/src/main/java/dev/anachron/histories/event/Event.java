@@ -31,7 +31,8 @@ public record Event(
         Edn place,
         long loggedNanos) {
     private static final List<String> TYPES = List.of(":invoke", ":ok", ":fail", ":info");
-    private static final List<String> REQUIRED_FIELDS = List.of(":process", ":type", ":f", ":value");
+    private static final List<String> REQUIRED_FIELDS =
+            List.of(":process", ":type", ":f", ":value");
 
     private static final Map<String, String> FIELD_SYNONYMS = Map.of(
             ":op", ":f",
@@ -146,7 +147,8 @@ public record Event(
                 if (!REQUIRED_FIELDS.contains(key)
                         && (keyword.equals(Nearest.of(key, List.of(keyword)))
                                 || FieldNames.beginAlike(key.substring(1), keyword.substring(1))
-                                || keyword.equals(FIELD_SYNONYMS.get(key.toLowerCase(Locale.ROOT))))) {
+                                || keyword.equals(
+                                        FIELD_SYNONYMS.get(key.toLowerCase(Locale.ROOT))))) {
                     return "; is " + key + " meant to be it?";
                 }
             }

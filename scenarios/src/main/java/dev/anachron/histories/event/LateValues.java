@@ -97,7 +97,8 @@ public final class LateValues {
         if (anyFilled) {
             findings.note(
                     "It names some values only at the end of their operations; those were taken.");
-            operations.removeIf(recorded -> lacksArgument(recorded) && recorded.outcome == Outcome.FAIL);
+            operations.removeIf(
+                    recorded -> lacksArgument(recorded) && recorded.outcome == Outcome.FAIL);
             operations.stream()
                     .filter(recorded -> lacksArgument(recorded) && recorded.outcome == Outcome.INFO)
                     .forEach(recorded -> findings.add(recorded.place, NEVER_NAMED));

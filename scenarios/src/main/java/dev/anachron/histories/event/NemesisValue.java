@@ -83,7 +83,8 @@ final class NemesisValue {
             return null;
         }
         try {
-            List<Edn> values = EdnReader.first(1, name().substring(OLD_GRUDGE_PREFIX.length()), 1, 1);
+            List<Edn> values =
+                    EdnReader.first(1, name().substring(OLD_GRUDGE_PREFIX.length()), 1, 1);
             return values.isEmpty() ? null : values.getFirst();
         } catch (MalformedException e) {
             return null; // shown as it is

@@ -38,8 +38,8 @@ public final class Processes {
 
         /** The message about an end whose function is not the one that began in this line. */
         public String endsAnother(String ended, String invoked, int line) {
-            return "process " + name + " ends a :" + ended + ", but began a :" + invoked + " in line "
-                    + line;
+            return "process " + name + " ends a :" + ended + ", but began a :" + invoked
+                    + " in line " + line;
         }
     }
 
@@ -51,7 +51,9 @@ public final class Processes {
 
     /** The client of an event; null if the process is not a client. */
     public @Nullable Client client(Edn process, String type) {
-        if (process instanceof Edn.Num number && number.number() >= 0 && number.number() < FIRST_ASSIGNED) {
+        if (process instanceof Edn.Num number
+                && number.number() >= 0
+                && number.number() < FIRST_ASSIGNED) {
             return client((int) number.number());
         }
         String name = process.name();

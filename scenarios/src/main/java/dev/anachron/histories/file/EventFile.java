@@ -99,8 +99,9 @@ final class EventFile {
         for (Event event : inFile) {
             long time = event.number(":time");
             long eventIndex = event.number(":index");
-            long tolerated =
-                    eventIndex != Recorded.UNKNOWN && eventIndex < lastIndex ? 0 : Moments.TOLERATED_NANOS;
+            long tolerated = eventIndex != Recorded.UNKNOWN && eventIndex < lastIndex
+                    ? 0
+                    : Moments.TOLERATED_NANOS;
             lastIndex = eventIndex;
             if (time != Recorded.UNKNOWN && latest - time > tolerated) {
                 findings.add(

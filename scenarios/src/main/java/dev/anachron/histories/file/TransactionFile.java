@@ -49,7 +49,10 @@ public final class TransactionFile {
      * @throws IllFormedHistoryException if the file has transactions and cannot be checked
      */
     public static @Nullable ReadTransactions read(
-            Rereadable file, HistoryFile.As options, @Nullable Workload namedWorkload, Single single)
+            Rereadable file,
+            HistoryFile.As options,
+            @Nullable Workload namedWorkload,
+            Single single)
             throws IllFormedHistoryException {
         Findings findings = new Findings(file.name());
         Edn initial;
@@ -68,7 +71,8 @@ public final class TransactionFile {
             EventFile source = new EventFile(file, recognised.layout());
             order = source.order();
             events = source.readInto(
-                    () -> new TransactionEvents(namedWorkload, initial, options.timeUnit(), order, findings),
+                    () -> new TransactionEvents(
+                            namedWorkload, initial, options.timeUnit(), order, findings),
                     first -> first.workload() != null,
                     findings);
             if (source.wasReadTwice()) {
@@ -86,7 +90,8 @@ public final class TransactionFile {
         }
         Transactions transactions = events.transactions();
         Workload workload = Objects.requireNonNull(events.workload());
-        boolean mayBeSingleOperations = workload == Workload.LIST_APPEND || workload == Workload.REGISTERS;
+        boolean mayBeSingleOperations =
+                workload == Workload.LIST_APPEND || workload == Workload.REGISTERS;
         if (mayBeSingleOperations && !events.several() && !single.includes(events.unnamed())) {
             return null;
         }

@@ -80,7 +80,8 @@ public final class LogHistory {
     /** Whether a line has an operation, with or without the text of a logger. */
     static boolean tells(String line) {
         Matcher logger = logger(line);
-        String afterLogger = SavedLine.asWritten(logger.lookingAt() ? line.substring(logger.end()) : line);
+        String afterLogger =
+                SavedLine.asWritten(logger.lookingAt() ? line.substring(logger.end()) : line);
         return OPERATION.matcher(afterLogger.stripTrailing()).matches();
     }
 
@@ -135,16 +136,23 @@ public final class LogHistory {
                 loggerShape = shape(line.substring(0, start));
             }
             if (found || !logged) {
-                return parseEvent(afterLogger, number, start + 1, clock.nanos(line.substring(0, start)));
+                return parseEvent(
+                        afterLogger, number, start + 1, clock.nanos(line.substring(0, start)));
             }
         }
         boolean last = in.peek() == Characters.END;
         if (last
                 && !line.isBlank()
-                && (CUT_OFF.matcher(afterLogger).matches() || loggerShape.startsWith(shape(line.strip())))) {
+                && (CUT_OFF.matcher(afterLogger).matches()
+                        || loggerShape.startsWith(shape(line.strip())))) {
             throw cutOff(number, start + 1);
         }
-        if (!found && !logged && foundEvent && !errorMayContinue && !afterLogger.isBlank() && !Noise.is(afterLogger)) {
+        if (!found
+                && !logged
+                && foundEvent
+                && !errorMayContinue
+                && !afterLogger.isBlank()
+                && !Noise.is(afterLogger)) {
             throw new MalformedException(
                     number,
                     1,

@@ -75,7 +75,8 @@ public record Recognition(Format format, Layout layout) {
             " expected one event a line, for example {\"process\": 0, \"type\": \"invoke\", \"f\":"
                     + " \"write\", \"value\": 1}";
     /** Lines before the history: comments, and the mark before code in Markdown. */
-    private static final Pattern LEADING_COMMENTS = Pattern.compile("^(?:\\s*(?:```|//|;|# )[^\\n]*\\n)++");
+    private static final Pattern LEADING_COMMENTS =
+            Pattern.compile("^(?:\\s*(?:```|//|;|# )[^\\n]*\\n)++");
     /** The heading of a table with events or operations, with any separator. */
     private static final Pattern TABLE = Pattern.compile(
             "(?i)^(?=.*(process|client|operation|value))[\"']?[\\w .()-]+[\"']?([,;\\t]"
@@ -119,8 +120,10 @@ public record Recognition(Format format, Layout layout) {
      * @param asked the format that the user named
      */
     public static Recognition of(String beginning, Format asked) throws MalformedException {
-        String all =
-                LEADING_COMMENTS.matcher(beginning.replace("\ufeff", "")).replaceFirst("").strip();
+        String all = LEADING_COMMENTS
+                .matcher(beginning.replace("\ufeff", ""))
+                .replaceFirst("")
+                .strip();
         if (all.isEmpty()) {
             throw new MalformedException("there is nothing in this; " + EXPECTED);
         }
@@ -185,7 +188,8 @@ public record Recognition(Format format, Layout layout) {
     /** Whether the text is a log that begins with its test, whose generator may have maps that look like events. */
     private static boolean isLogOfTest(String text) {
         Matcher test = TEST_MAP.matcher(text);
-        return test.find() && !PROCESS_FIELD.matcher(text).region(0, test.start()).find();
+        return test.find()
+                && !PROCESS_FIELD.matcher(text).region(0, test.start()).find();
     }
 
     private static Recognition ofEvents(Format asked, Layout layout) {

@@ -52,7 +52,8 @@ final class Spellings {
         this.appended = lanes
                 ? texts(calls, "A").stream().filter(text -> !text.isEmpty()).toList()
                 : List.of();
-        this.onlyText = calls.stream().allMatch(call -> TEXT_OPERATION.matcher(call).matches());
+        this.onlyText =
+                calls.stream().allMatch(call -> TEXT_OPERATION.matcher(call).matches());
         this.readTexts = texts(calls, "R");
         this.appendsWords = appended.stream()
                 .filter(text -> LETTERS.matcher(text).matches())
@@ -61,7 +62,8 @@ final class Spellings {
 
     private static List<String> texts(List<String> calls, String letter) {
         return calls.stream()
-                .filter(call -> call.startsWith(letter) && TEXT_OPERATION.matcher(call).matches())
+                .filter(call ->
+                        call.startsWith(letter) && TEXT_OPERATION.matcher(call).matches())
                 .map(call -> call.substring(1))
                 .toList();
     }

@@ -54,7 +54,8 @@ record OperationPayload(
                             + parts.get(2) + "]]" + (naming.tupled() ? "" : ", or [expected new]"));
         }
         if (!naming.tupled()) {
-            return checkedPayload(operation, DEFAULT_KEY, operation.function, operation.argument, result);
+            return checkedPayload(
+                    operation, DEFAULT_KEY, operation.function, operation.argument, result);
         }
         if (!(operation.argument instanceof Edn.Vec tuple) || tuple.size() != 2) {
             throw Edn.expected(operation.argument, "[key value], as the first operation has it");
@@ -129,7 +130,8 @@ record OperationPayload(
         requireSame(operation, began, ended, "the same");
     }
 
-    private static void requireSame(Recorded operation, Edn began, @Nullable Edn ended, String expected)
+    private static void requireSame(
+            Recorded operation, Edn began, @Nullable Edn ended, String expected)
             throws MalformedException {
         if (operation.outcome == Outcome.OK
                 && ended != null
@@ -149,7 +151,8 @@ record OperationPayload(
         return Normalizer.normalize(value.text(), Normalizer.Form.NFC);
     }
 
-    private static List<Edn> onlyMicroOperation(Edn value, boolean asked) throws MalformedException {
+    private static List<Edn> onlyMicroOperation(Edn value, boolean asked)
+            throws MalformedException {
         if (value instanceof Edn.Vec all
                 && all.size() == 1
                 && all.get(0) instanceof Edn.Vec micro) {

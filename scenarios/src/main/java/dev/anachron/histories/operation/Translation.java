@@ -74,13 +74,17 @@ public final class Translation {
      * @param initial the initial value that the user named; null for none
      */
     public Translation(
-            List<Recorded> recorded, ObjectType namedType, @Nullable Edn initial, Findings findings) {
+            List<Recorded> recorded,
+            ObjectType namedType,
+            @Nullable Edn initial,
+            Findings findings) {
         this.recorded = recorded;
         this.findings = findings;
         this.operations = new ArrayList<>(recorded.size());
         this.lines = new ArrayList<>(recorded.size());
         this.naming = ObjectNaming.in(recorded);
-        this.addsByWriting = (namedType == ObjectType.AUTO || namedType == ObjectType.SET) && writesAdd();
+        this.addsByWriting =
+                (namedType == ObjectType.AUTO || namedType == ObjectType.SET) && writesAdd();
         if (addsByWriting) {
             recorded.stream()
                     .filter(operation -> operation.function == Function.WRITE)
@@ -356,7 +360,8 @@ public final class Translation {
                     && !OperationPayload.denied(payload.argument());
         }
         return (operation.returned != null && operation.returned.text().equals("false"))
-                || (operation.error != null && CONDITION_FAILED.matcher(operation.error).find());
+                || (operation.error != null
+                        && CONDITION_FAILED.matcher(operation.error).find());
     }
 
     private Command command(Recorded operation, OperationPayload payload)
@@ -380,7 +385,8 @@ public final class Translation {
             case INSERT -> new Command.Insert(key, Values.of(argument));
             case REMOVE -> new Command.Remove(key, Values.of(argument));
             case APPEND ->
-                new Command.Append(key, listsOfTexts ? Values.element(argument) : Values.item(argument));
+                new Command.Append(
+                        key, listsOfTexts ? Values.element(argument) : Values.item(argument));
             case DELETE -> new Command.Delete(key);
             case PUT_IF_ABSENT -> new Command.PutIfAbsent(key, Values.of(argument));
             case ACQUIRE -> locks.acquire(payload);
@@ -396,7 +402,8 @@ public final class Translation {
     }
 
     /** An addition to a counter, whose sum must stay a 64-bit number, whichever additions took effect. */
-    private Command addition(String key, long number, Recorded operation) throws MalformedException {
+    private Command addition(String key, long number, Recorded operation)
+            throws MalformedException {
         long size = number == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(number);
         long before = absoluteSums.getOrDefault(key, 0L);
         if (before > Long.MAX_VALUE - size) {

@@ -91,8 +91,9 @@ final class MicroOperations {
         for (int i = 0; i < asked.size(); i++) {
             List<Edn> invoked = items(asked.get(i));
             List<Edn> parts = items(answered.get(i));
-            Kind kind =
-                    invoked.isEmpty() ? null : TransactionSyntax.kind(invoked.get(0).name());
+            Kind kind = invoked.isEmpty()
+                    ? null
+                    : TransactionSyntax.kind(invoked.get(0).name());
             if (kind == null || invoked.size() < (kind.writes() ? 3 : 2) || invoked.size() > 3) {
                 throw Edn.expected(asked.get(i), EXPECTED);
             }

@@ -238,7 +238,8 @@ public final class TransactionEvents implements Events {
         String invokedName = running.began.functionName();
         if (event.function() != null && !event.functionName().equals(invokedName)) {
             int line = running.began.place().line();
-            findings.add(event.function(), client.endsAnother(event.functionName(), invokedName, line));
+            findings.add(
+                    event.function(), client.endsAnother(event.functionName(), invokedName, line));
         }
         records.ended(running.transaction, outcome, event, eventNumber);
         if (timed) {

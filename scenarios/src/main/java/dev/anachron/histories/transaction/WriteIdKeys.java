@@ -111,7 +111,8 @@ final class WriteIdKeys {
         }
     }
 
-    private void addList(Kind accessKind, int key, List<Edn> items, Edn id) throws MalformedException {
+    private void addList(Kind accessKind, int key, List<Edn> items, Edn id)
+            throws MalformedException {
         if (!(id instanceof Edn.Vec ids) || ids.size() != items.size()) {
             throw Edn.expected(id, "an id for each item of the list that was read");
         }

@@ -44,7 +44,8 @@ public final class StartingPoint {
             throws InvalidScenarioException {
         String drawn = ScenarioLoader.load(source, overrides).drawnYaml();
         Tree.Mapping plain = new Source(source.name(), drawn).keys("a scenario", new Problems());
-        plain = plain.without(AUTHOR_KEYS).without(List.of("question", "story", "about", "written-for"));
+        plain = plain.without(AUTHOR_KEYS)
+                .without(List.of("question", "story", "about", "written-for"));
         for (String key : List.of("script", "faults")) {
             List<Tree.Mapping> lines =
                     Fields.itemsOnly(plain.value(key), key, new Problems()).stream()

@@ -182,7 +182,12 @@ public final class SetupReader {
         Tree expect = tree.value("expect");
         return expect == null
                 ? List.of()
-                : new ExpectReader(problems, catalogues.checkers(), fittingCheckers, usesLogs, measures(expect))
+                : new ExpectReader(
+                                problems,
+                                catalogues.checkers(),
+                                fittingCheckers,
+                                usesLogs,
+                                measures(expect))
                         .read(expect);
     }
 

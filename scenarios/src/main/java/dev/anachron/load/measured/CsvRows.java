@@ -59,8 +59,8 @@ final class CsvRows {
         String text = saved.endsWith("\n") ? saved : saved + "\n";
         char separator = separator(text);
         List<Row> rows = new ArrayList<>();
-        JsonParser parser =
-                FACTORY.createParser(context(separator == ' ' ? NO_SEPARATOR : separator), standard(text));
+        JsonParser parser = FACTORY.createParser(
+                context(separator == ' ' ? NO_SEPARATOR : separator), standard(text));
         try (parser) {
             int begin = 0;
             while (parser.nextToken() == JsonToken.START_ARRAY) {

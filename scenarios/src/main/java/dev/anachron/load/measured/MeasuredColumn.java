@@ -170,7 +170,9 @@ final class MeasuredColumn {
                 && rows.get(above).cells().size() == firstWithValue.cells().size()) {
             above--;
         }
-        return above >= 0 && filledCells(rows.get(above)) >= filledCells(firstWithValue) ? above + 1 : first;
+        return above >= 0 && filledCells(rows.get(above)) >= filledCells(firstWithValue)
+                ? above + 1
+                : first;
     }
 
     private List<Row> withoutEmptyCells(List<Row> data, int column) {

@@ -25,7 +25,8 @@ final class NumberStyle {
     NumberStyle(List<String> cells, boolean oneColumn) {
         this.oneColumn = oneColumn;
         List<String> plain = cells.stream().map(this::ungrouped).toList();
-        decimalCommas = plain.stream().anyMatch(cell -> DECIMAL_COMMA.matcher(cell).matches());
+        decimalCommas =
+                plain.stream().anyMatch(cell -> DECIMAL_COMMA.matcher(cell).matches());
         decimalPoints = plain.stream()
                 .anyMatch(cell -> DECIMAL_POINT.matcher(cell).matches()
                         && !DECIMAL_OR_THOUSANDS.matcher(cell).matches());
@@ -40,7 +41,9 @@ final class NumberStyle {
     /** Whether a cell is read as a decimal, although the other cells suggest thousands. */
     boolean isAmbiguous(String cell) {
         return DECIMAL_OR_THOUSANDS.matcher(cell).matches()
-                && (cell.contains(",") ? decimalCommas && decimalPoints : decimalCommas || (wholeNumbers && !decimalPoints));
+                && (cell.contains(",")
+                        ? decimalCommas && decimalPoints
+                        : decimalCommas || (wholeNumbers && !decimalPoints));
     }
 
     private String ungrouped(String cell) {

@@ -97,7 +97,8 @@ public final class NemesisFaults {
     public static List<String> core(Shards shards, RandomStream random) {
         RandomStream stream = random.child("core");
         Stream<String> majorities = shards.all().stream()
-                .flatMap(shard -> core(shard, shards.divided() ? stream.child(shard.name()) : stream));
+                .flatMap(shard ->
+                        core(shard, shards.divided() ? stream.child(shard.name()) : stream));
         return Stream.concat(majorities, Parties.names(shards.routers()).stream())
                 .toList();
     }
@@ -132,7 +133,8 @@ public final class NemesisFaults {
         RandomStream stream = chance.child(kind.text());
         Span lasts = Objects.requireNonNull(ranges(kind).get(Nemesis.LASTS));
         long length = Math.max(
-                SimTime.MILLI, wholeMillis(stream.child(Nemesis.LASTS).between(lasts.low(), lasts.high())));
+                SimTime.MILLI,
+                wholeMillis(stream.child(Nemesis.LASTS).between(lasts.low(), lasts.high())));
         List<DrawnFault> lasting =
                 strikes.stream().filter(strike -> strike.lastsAt(at)).toList();
         List<String> victims = victims(kind, lasting, stream);
@@ -157,7 +159,8 @@ public final class NemesisFaults {
     }
 
     /** Draws the nodes that a strike hits: a random number of them, as far as enough survivors remain. */
-    private List<String> victims(RandomFaultKind kind, List<DrawnFault> lasting, RandomStream stream) {
+    private List<String> victims(
+            RandomFaultKind kind, List<DrawnFault> lasting, RandomStream stream) {
         int room = shards.all().stream().mapToInt(this::room).sum();
         int most = kind.takesOut() ? room : nodes.size();
         int wanted = 1 + stream.child("how-many").nextInt(Math.max(1, most));
@@ -200,7 +203,8 @@ public final class NemesisFaults {
                 RandomStream chance = random.child("broken").child(node);
                 RandomFaultKind kindForNode = winner(permanentKinds, chance);
                 RandomStream stream = chance.child(kindForNode.text());
-                strikes.add(drawFault(kindForNode, nemesis.endNanos(), SimTime.NEVER, List.of(node), stream));
+                strikes.add(drawFault(
+                        kindForNode, nemesis.endNanos(), SimTime.NEVER, List.of(node), stream));
             }
         }
     }

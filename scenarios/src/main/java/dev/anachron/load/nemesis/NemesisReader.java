@@ -116,7 +116,8 @@ public final class NemesisReader {
                 havoc,
                 kinds(fields.read("lasts", Unit.DURATION::read, LASTS)),
                 LatencyReader.read(fields.find("every"), DEFAULT_EVERY, problems),
-                fields.read("at-once", text -> between(text, 1, Limit.AT_ONCE.most()), DEFAULT_AT_ONCE),
+                fields.read(
+                        "at-once", text -> between(text, 1, Limit.AT_ONCE.most()), DEFAULT_AT_ONCE),
                 fields.read("survivors", NemesisReader::survivors, Nemesis.MAJORITY),
                 fields.read("heal", Format.oneOf(HEALED), "all").equals("core"),
                 fields.has("converge-within")
@@ -260,11 +261,14 @@ public final class NemesisReader {
                 .filter(RandomFaultKind::forGood)
                 .map(RandomFaultKind::text)
                 .toList();
-        if (nemesis.core() && permanentKinds.stream().noneMatch(kindName -> nemesis.kinds().containsKey(kindName))) {
+        if (nemesis.core()
+                && permanentKinds.stream()
+                        .noneMatch(kindName -> nemesis.kinds().containsKey(kindName))) {
             fields.refuse(
                     "heal",
                     "who is not in the core stays broken, and none of these kinds breaks a node for"
-                            + " good; expected one of " + String.join(", ", permanentKinds) + " among them");
+                            + " good; expected one of " + String.join(", ", permanentKinds)
+                            + " among them");
         }
     }
 

@@ -113,7 +113,8 @@ public final class ClusterReader {
 
     public static final List<String> KEYS = Key.names(DECLARED);
 
-    private static final String OWN_PROTOCOL_HINT = "; a protocol of your own needs --with and its jar";
+    private static final String OWN_PROTOCOL_HINT =
+            "; a protocol of your own needs --with and its jar";
 
     /** The key of a clock that every node has. */
     private static final String EVERY_NODE = "all";
@@ -382,7 +383,8 @@ public final class ClusterReader {
             if (!entry.key().equals(EVERY_NODE)) {
                 boolean isNode = parties.nodes().contains(entry.key());
                 ClockError partyClock = clock(entry, isNode ? common : ClockError.NONE, moments);
-                Parties.ids(parties.members(entry.key())).forEach(party -> clocks.put(party, partyClock));
+                Parties.ids(parties.members(entry.key()))
+                        .forEach(party -> clocks.put(party, partyClock));
             }
         }
         return Collections.unmodifiableMap(clocks);

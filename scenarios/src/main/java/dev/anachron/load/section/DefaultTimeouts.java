@@ -133,8 +133,8 @@ public final class DefaultTimeouts {
         SortedMap<String, Version> versions = new TreeMap<>();
         cluster.versions().forEach((name, version) -> {
             Tree.Mapping versionKeys = written.section("versions").section(name);
-            Settings settings =
-                    fitted(cluster.as(version), key -> isSet(key, written) || isSet(key, versionKeys));
+            Settings settings = fitted(
+                    cluster.as(version), key -> isSet(key, written) || isSet(key, versionKeys));
             versions.put(name, new Version(version.protocol(), settings, version.nodes()));
         });
         return new Cluster(

@@ -152,7 +152,8 @@ public final class FaultsReader {
             if (Tree.textOf(item).equals("none")) {
                 continue; // the item was removed by its number, and the others keep theirs
             }
-            Fields fields = Fields.of(withoutWrongKeys(item, kinds, keys), "a fault", keys, problems);
+            Fields fields =
+                    Fields.of(withoutWrongKeys(item, kinds, keys), "a fault", keys, problems);
             PlannedFault fault = fields == null ? null : fault(fields, kinds, names);
             if (fields != null && fault != null) {
                 captions.read(fields, fault.atNanos(), Caption.NO_STEP);
@@ -227,7 +228,8 @@ public final class FaultsReader {
     }
 
     /** Where a key belongs if it is a setting of this fault's kind, with an example of the notation; otherwise null. */
-    private static @Nullable String misplacedKeyAdvice(Tree.Mapping fault, String key, List<FaultKind> kinds) {
+    private static @Nullable String misplacedKeyAdvice(
+            Tree.Mapping fault, String key, List<FaultKind> kinds) {
         for (FaultKind kind : kinds) {
             Tree given = fault.value(kind.name());
             boolean own =
@@ -505,7 +507,9 @@ public final class FaultsReader {
             FaultKind kind, Tree tree, List<String> targetKeys, SettingsReader reader) {
         List<String> keys =
                 Stream.concat(targetKeys.stream(), reader.names().stream()).toList();
-        String example = targetKeys.contains(ON) ? targetKeys.getFirst() + ": leader" : example(kind, targetKeys);
+        String example = targetKeys.contains(ON)
+                ? targetKeys.getFirst() + ": leader"
+                : example(kind, targetKeys);
         return Fields.ofMap(
                 tree, "'" + kind.name() + "'", keys, "such as { " + example + " }", problems);
     }

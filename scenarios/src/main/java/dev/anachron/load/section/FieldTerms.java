@@ -265,7 +265,8 @@ public final class FieldTerms {
             value("fencing", "false|off|no", "write none").forProtocols("primary-backup|lock"),
             value("fencing", "true|on|yes", "write lease").forProtocols("primary-backup"),
             value("fencing", "true|on|yes", "write token").forProtocols("lock"),
-            value("failover", "auto|automatic|true", "write majority").forProtocols("primary-backup"),
+            value("failover", "auto|automatic|true", "write majority")
+                    .forProtocols("primary-backup"),
             value("reads", "followers?|any|replicas?|stale|eventual", WEAK_READS)
                     .forProtocols("raft"),
             value("exchange|conflicts", GUARANTEES, NO_GUARANTEES).forProtocols("multi-primary"),

@@ -80,7 +80,11 @@ final class LogsReader {
 
     /** Figure 3 of the Raft paper: logs with the same term at an index are identical up to that index. */
     private void checkMatching(
-            String node, List<Tree> items, List<Long> nodeTerms, NodeId other, List<Long> otherTerms) {
+            String node,
+            List<Tree> items,
+            List<Long> nodeTerms,
+            NodeId other,
+            List<Long> otherTerms) {
         int differs = -1;
         for (int i = 0; i < Math.min(nodeTerms.size(), otherTerms.size()); i++) {
             if (!nodeTerms.get(i).equals(otherTerms.get(i))) {

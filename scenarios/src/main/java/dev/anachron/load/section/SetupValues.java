@@ -159,7 +159,8 @@ public final class SetupValues {
     }
 
     private String replicas() {
-        return atStart(deployed -> Stream.of(Integer.toString(QuorumProtocol.replicaCount(deployed))));
+        return atStart(
+                deployed -> Stream.of(Integer.toString(QuorumProtocol.replicaCount(deployed))));
     }
 
     /** The read quorum R, or the write quorum W if not {@code reads}, at these levels; without any, at level strong. */
@@ -225,7 +226,11 @@ public final class SetupValues {
                 .anyMatch(setting ->
                         setting.name().equals(main) && setting.kind() == Setting.Kind.CHOICE);
         if (chooses && (written.value(main) != null || !readsOnlyWeakly())) {
-            add(Rank.MAIN, "", main, atStart(deployed -> Stream.of(deployed.settings().choice(main))));
+            add(
+                    Rank.MAIN,
+                    "",
+                    main,
+                    atStart(deployed -> Stream.of(deployed.settings().choice(main))));
         }
         List<String> ineffective = declared.stream()
                 .filter(setting -> !effective.contains(setting))
@@ -295,7 +300,8 @@ public final class SetupValues {
     private void version(Entry version) {
         Mapping keys = version.mapping();
         Setup.Version read = setup.cluster().versions().get(version.key());
-        Setup.Cluster ofVersion = read == null ? setup.cluster() : setup.cluster().as(read);
+        Setup.Cluster ofVersion =
+                read == null ? setup.cluster() : setup.cluster().as(read);
         Stream.of(keys.without("settings"), keys.section("settings"))
                 .flatMap(some -> some.entries().stream())
                 .filter(effects::mayHaveEffect)
@@ -335,7 +341,11 @@ public final class SetupValues {
     private void addOtherKeys(String party, Mapping written) {
         for (Entry entry : written.entries()) {
             if (!HANDLED_ELSEWHERE.contains(entry.key())) {
-                add(NOTABLE_KEYS.contains(entry.key()) ? Rank.STATED : Rank.BACKGROUND, party, "", entry);
+                add(
+                        NOTABLE_KEYS.contains(entry.key()) ? Rank.STATED : Rank.BACKGROUND,
+                        party,
+                        "",
+                        entry);
             }
         }
     }

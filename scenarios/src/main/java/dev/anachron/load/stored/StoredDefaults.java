@@ -172,7 +172,8 @@ final class StoredDefaults {
     }
 
     private static String storeOf(Mapping variant) {
-        return text(valueAt(variant, "cluster.protocol")) + text(valueAt(variant, "cluster.system"));
+        return text(valueAt(variant, "cluster.protocol"))
+                + text(valueAt(variant, "cluster.system"));
     }
 
     private static boolean hasSystem(Mapping variant) {

@@ -170,7 +170,8 @@ public final class SystemInPlace {
     static Mapping completed(Mapping given, @Nullable Tree more) {
         Mapping merged = given;
         for (Entry line : Tree.entriesOf(more)) {
-            if (MERGED.contains(line.key()) && given.value(line.key()) instanceof Mapping givenPart) {
+            if (MERGED.contains(line.key())
+                    && given.value(line.key()) instanceof Mapping givenPart) {
                 merged = merged.with(line.key(), completed(givenPart, line.value()));
             }
         }

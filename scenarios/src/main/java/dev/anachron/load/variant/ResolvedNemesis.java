@@ -240,7 +240,8 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
         /** A kind of fault with its random number from 0 to 1. A high number switches the kind on. */
         private record Lot(RandomFaultKind kind, double luck) {}
 
-        private List<Tree> drawFaults(List<RandomFaultKind> kinds, Shards shards, List<String> core) {
+        private List<Tree> drawFaults(
+                List<RandomFaultKind> kinds, Shards shards, List<String> core) {
             value(
                     "kinds",
                     kinds.stream().map(RandomFaultKind::text).collect(Collectors.joining(", ")));

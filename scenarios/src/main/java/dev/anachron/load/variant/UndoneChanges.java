@@ -83,7 +83,8 @@ public record UndoneChanges(List<String> sets, Function<List<String>, @Nullable 
         }
         // The variant may have the wanted value without the change.
         Problems problems = new Problems();
-        boolean isPath = ScenarioReader.KEYS.contains(Changes.split(change.key()).getFirst());
+        boolean isPath =
+                ScenarioReader.KEYS.contains(Changes.split(change.key()).getFirst());
         return isPath
                 ? !text(Changes.apply(variant, change, problems)).equals(text(variant))
                         || !problems.isEmpty()

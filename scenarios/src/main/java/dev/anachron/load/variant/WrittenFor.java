@@ -83,8 +83,9 @@ public record WrittenFor(List<String> fingerprints) {
     /** Takes the paths whose knobs are exceeded out of {@code answer-survives}, since the author vouches only for a knob's range. */
     static Mapping withinKnobs(Mapping root) {
         List<String> exceeded = KnobsReader.exceeded(root);
-        List<String> paths =
-                survivedPaths(root, new Problems()).stream().map(Fields.Word::text).toList();
+        List<String> paths = survivedPaths(root, new Problems()).stream()
+                .map(Fields.Word::text)
+                .toList();
         List<String> kept = paths.stream()
                 .filter(path ->
                         exceeded.stream().noneMatch(knob -> (knob + ".").startsWith(path + ".")))
@@ -120,7 +121,8 @@ public record WrittenFor(List<String> fingerprints) {
         for (Fields.Word path : survivedPaths(withinKnobs(root), ignored)) {
             masked = Changes.apply(masked, TREES.entry(path.text(), "any"), ignored);
         }
-        return fingerprint(masked, Stream.concat(RUN_KEYS.stream(), Stream.of(EXPECT)).toList());
+        return fingerprint(
+                masked, Stream.concat(RUN_KEYS.stream(), Stream.of(EXPECT)).toList());
     }
 
     private static List<Fields.Word> survivedPaths(Mapping root, Problems problems) {

@@ -173,7 +173,8 @@ final class SyntaxRepair {
             boolean mayBeFence = nonBlank.length > 0
                     && (i == nonBlank[0] || i == nonBlank[nonBlank.length - 1])
                     && FENCE.matcher(firstLine(text)).matches();
-            if (BLANK.matcher(line).matches() || (mayBeFence && FENCE.matcher(line).matches())) {
+            if (BLANK.matcher(line).matches()
+                    || (mayBeFence && FENCE.matcher(line).matches())) {
                 plain.append('\n');
                 continue;
             }

@@ -321,7 +321,8 @@ public final class TreeParser {
         String rest = restOfLine((int) parser.currentLocation().getCharOffset());
         // A path or the name of a link may have spaces, too.
         boolean words = !isQuoted() && key.contains(" ") && !key.matches(".*[.>→-].*");
-        return !TIGHT_KEY.matcher(key).matches() && (words || !rest.stripLeading().startsWith(":"));
+        return !TIGHT_KEY.matcher(key).matches()
+                && (words || !rest.stripLeading().startsWith(":"));
     }
 
     private @Nullable Tree items(SourcePosition place, int depth, KeyPath keys) {

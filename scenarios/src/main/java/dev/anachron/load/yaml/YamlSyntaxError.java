@@ -161,7 +161,8 @@ record YamlSyntaxError(int line, int column, String text) {
                     String mark = quote.group(1);
                     String rest = quote.group(2).replace(mark.equals("'") ? "''" : "\\\"", "  ");
                     int end = rest.indexOf(mark);
-                    boolean next = i == lines.size() || KEY.matcher(lineAt(i + 1)).matches();
+                    boolean next =
+                            i == lines.size() || KEY.matcher(lineAt(i + 1)).matches();
                     if (end < 0 && next) {
                         return new YamlSyntaxError(
                                 i,

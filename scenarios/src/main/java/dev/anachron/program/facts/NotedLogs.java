@@ -127,7 +127,8 @@ public final class NotedLogs {
             return executed.getOrDefault(entry, appended.getOrDefault(entry, Version.NONE));
         }
         Stream<Store.Cell> fitting = command.readsOnly()
-                ? cellsUpTo(command, applied.position()).filter(cell -> cell.value().equals(answer))
+                ? cellsUpTo(command, applied.position())
+                        .filter(cell -> cell.value().equals(answer))
                 : cellsUpTo(command, executed.getOrDefault(entry, applied).position())
                         .limit(1)
                         .filter(cell -> !command.matches(cell.value()));

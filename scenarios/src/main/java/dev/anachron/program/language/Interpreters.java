@@ -58,7 +58,8 @@ public final class Interpreters {
 
     /** Whether this command starts Python 3. */
     public static boolean isPython(String command) {
-        return askForPath(command, Objects.requireNonNull(PATH_ARGUMENTS.get(PYTHON))).isPresent();
+        return askForPath(command, Objects.requireNonNull(PATH_ARGUMENTS.get(PYTHON)))
+                .isPresent();
     }
 
     private static Optional<String> askForPath(String name, List<String> arguments) {

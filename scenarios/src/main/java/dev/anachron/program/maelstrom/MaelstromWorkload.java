@@ -158,7 +158,8 @@ public enum MaelstromWorkload {
 
         @Override
         Value result(Command command, RawObject answer, WireNames names) {
-            String said = command instanceof Command.Write write ? echoText(write).line() : "";
+            String said =
+                    command instanceof Command.Write write ? echoText(write).line() : "";
             if (!said.equals(RawObject.canonical(String.valueOf(answer.raw("echo"))))) {
                 throw new MisbehavedProgramException(
                         "the program answered " + answer.raw("echo") + " to the echo " + said);

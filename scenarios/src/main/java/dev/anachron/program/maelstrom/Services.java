@@ -26,8 +26,7 @@ public final class Services {
     private long timestamp;
 
     /** The body of the answer to a request. */
-    public JsonObject answer(
-            String service, String node, RawObject request, RandomStream random) {
+    public JsonObject answer(String service, String node, RawObject request, RandomStream random) {
         return switch (service) {
             case "lin-kv" -> execute(linearizable, request);
             case "seq-kv" -> sequential.answer(node, request, random);

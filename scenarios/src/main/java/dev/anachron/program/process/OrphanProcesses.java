@@ -30,9 +30,12 @@ public final class OrphanProcesses {
      */
     public static void end(String value, long programPid, long livedNanos) {
         // Pids wrap around, but not all the way within a second.
-        long minPid =
-                livedNanos < TimeUnit.SECONDS.toNanos(1) && lastStarted() >= programPid ? programPid : 0;
-        for (int i = 0; i < TRIES && killMarked(MARK + "=" + value + "\0", programPid, minPid); i++) {
+        long minPid = livedNanos < TimeUnit.SECONDS.toNanos(1) && lastStarted() >= programPid
+                ? programPid
+                : 0;
+        for (int i = 0;
+                i < TRIES && killMarked(MARK + "=" + value + "\0", programPid, minPid);
+                i++) {
             LockSupport.parkNanos(PAUSE_NANOS);
         }
     }

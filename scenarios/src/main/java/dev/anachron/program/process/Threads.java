@@ -184,8 +184,9 @@ public final class Threads implements AutoCloseable {
                 thread.before = read(thread.schedule);
             }
             if (!complete
-                    && !living().equals(
-                                    watched.stream().map(thread -> thread.folder).toList())) {
+                    && !living().equals(watched.stream()
+                            .map(thread -> thread.folder)
+                            .toList())) {
                 return false;
             }
             for (Watched thread : watched) {
@@ -215,8 +216,7 @@ public final class Threads implements AutoCloseable {
         String state = state(thread);
         return state.equals("S")
                 ? thread.call == null || !read(thread.call).startsWith("running")
-                : state.equals("Z")
-                        && !thread.isOf(program); // a child that has ended
+                : state.equals("Z") && !thread.isOf(program); // a child that has ended
     }
 
     /** The state in {@code stat}, such as S for sleeping. The name before it may contain spaces. */

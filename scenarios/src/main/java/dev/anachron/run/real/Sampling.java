@@ -148,7 +148,8 @@ final class Sampling {
     /** The run's sample. A script of transactions that ran one statement at a time (lockstep) gives outcomes, but no times. */
     RunSample sample(boolean lockstep) {
         Map<String, Verdict.Status> verdicts = new LinkedHashMap<>();
-        comparable().findings()
+        comparable()
+                .findings()
                 .forEach(finding ->
                         verdicts.put(finding.checker(), finding.verdict().status()));
         if (run.history().operations().stream()

@@ -119,7 +119,8 @@ final class Contents {
     private Kind kind(Class<?> type) {
         Kind known = kinds.get(type);
         if (known == null) {
-            boolean given = IGNORED.stream().anyMatch(givenType -> givenType.isAssignableFrom(type));
+            boolean given =
+                    IGNORED.stream().anyMatch(givenType -> givenType.isAssignableFrom(type));
             boolean isContainer =
                     Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
             // It does not matter whether a list was copied, or which code created it.
@@ -127,7 +128,10 @@ final class Contents {
                     || (isContainer && UNCHANGING.matcher(type.getName()).find());
             boolean plain = given || isContainer || type.isArray();
             known = new Kind(
-                    isContainer ? CONTAINER : kinds.size(), given, value, plain ? List.of() : fields(type));
+                    isContainer ? CONTAINER : kinds.size(),
+                    given,
+                    value,
+                    plain ? List.of() : fields(type));
             kinds.put(type, known);
         }
         return known;

@@ -42,7 +42,8 @@ final class StateSearch implements Space.Visitor {
         seen.reach(start.code, -1, 0, false);
         queue.add(start);
         for (long i = 0; !queue.isEmpty() && !isOver(); i++) {
-            State state = bounds.order() == Order.BREADTH ? queue.removeFirst() : queue.removeLast();
+            State state =
+                    bounds.order() == Order.BREADTH ? queue.removeFirst() : queue.removeLast();
             int depth = seen.depth(state.number);
             deepest = Math.max(deepest, depth);
             if (depth < bounds.depth()) {

@@ -25,6 +25,7 @@ final class ClusterState {
     private static final class Replica {
         /** 0 follows, 1 is a candidate, 2 leads for the first time, 3 leads again. */
         int role;
+
         boolean hasLed;
         long epoch;
         long votedIn = -1;

@@ -64,7 +64,10 @@ final class FaultPattern {
         for (int i = 1; i <= times; i++) {
             long atNanos = configuration
                     .scales()
-                    .moment(inARow || i == 1 ? firstNanos : fromNanos + random.between(0, spanNanos));
+                    .moment(
+                            inARow || i == 1
+                                    ? firstNanos
+                                    : fromNanos + random.between(0, spanNanos));
             Tree.Mapping when =
                     event != null && inARow && i > 1 ? event.with(TREES.entry("nth", i)) : event;
             long laterNanos = random.between(0, afterNanos);

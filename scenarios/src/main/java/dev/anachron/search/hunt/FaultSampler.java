@@ -157,8 +157,9 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
                         RandomFaultKind.CRASH, RandomFaultKind.PAUSE, RandomFaultKind.PARTITION)
                 .filter(configuration.kinds()::contains)
                 .toList();
-        int spare =
-                kinds.isEmpty() ? 0 : Math.max(0, ExpectedLiveness.spareNodes(configuration.calm()));
+        int spare = kinds.isEmpty()
+                ? 0
+                : Math.max(0, ExpectedLiveness.spareNodes(configuration.calm()));
         List<String> victims = random.shuffled(Parties.names(
                         random.pick(configuration.calm().cluster().shards().all())
                                 .nodes()))
@@ -173,7 +174,8 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
                     partial && random.chance(0.6) && kinds.contains(RandomFaultKind.PARTITION)
                             ? RandomFaultKind.PARTITION
                             : random.pick(kinds);
-            Object argument = faultKind == RandomFaultKind.PARTITION ? isolation(victim, partial) : victim;
+            Object argument =
+                    faultKind == RandomFaultKind.PARTITION ? isolation(victim, partial) : victim;
             strikes.add(new RandomFault(faultKind, atNanos, SimTime.NEVER, argument));
         }
         return strikes;

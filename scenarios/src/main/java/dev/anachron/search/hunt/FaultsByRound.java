@@ -105,7 +105,9 @@ final class FaultsByRound {
         String owner =
                 round > 0 ? Targets.IT : beginning == Cue.ELECTION ? "leader" : rivals.get(1);
         long endNanos = round == 0 ? 0 : isSlow ? slowNanos() + slowNanos() : delayNanos();
-        if (round < lastRound - 1 && extras.contains(RandomFaultKind.REPLAY) && random.chance(0.7)) {
+        if (round < lastRound - 1
+                && extras.contains(RandomFaultKind.REPLAY)
+                && random.chance(0.7)) {
             Tree messages = TREES.map(
                     "type",
                     random.chance(0.3) && !types.isEmpty() ? random.pick(types) : null,
@@ -164,7 +166,12 @@ final class FaultsByRound {
             case DELAY -> {
                 // A cut does not stop the messages that are on their way.
                 String by = Times.text(random.between(0, 2 * scales.timeoutNanos()));
-                addFault(kind, round, afterNanos, 1, TREES.map("from", "all", "to", owner, "by", by));
+                addFault(
+                        kind,
+                        round,
+                        afterNanos,
+                        1,
+                        TREES.map("from", "all", "to", owner, "by", by));
                 cut(round, afterNanos + delayNanos(), List.of(owner));
             }
             default -> {
@@ -183,7 +190,12 @@ final class FaultsByRound {
         addFault(RandomFaultKind.PARTITION, round, afterNanos, 1, List.of(side, rest));
         if (side.size() > 1 && random.chance(0.5)) {
             int rounds = (int) random.between(1, 2);
-            addFault(RandomFaultKind.PARTITION, round + 1, 0, rounds, List.of(side.subList(1, 2), rest));
+            addFault(
+                    RandomFaultKind.PARTITION,
+                    round + 1,
+                    0,
+                    rounds,
+                    List.of(side.subList(1, 2), rest));
         }
     }
 

@@ -264,7 +264,9 @@ final class LivenessWatch {
     /** A node that has applied nothing of what was new after the last fault; null if there is none. */
     private AppliedEntries.@Nullable Behind behind() {
         AppliedEntries.Behind behind = entries.behind();
-        return behind == null || entries.firstNanos(behind.entry() - 1) > faultNanos ? null : behind;
+        return behind == null || entries.firstNanos(behind.entry() - 1) > faultNanos
+                ? null
+                : behind;
     }
 
     /** The stall at this moment; null if there is none. */

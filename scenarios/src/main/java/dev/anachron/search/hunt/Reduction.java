@@ -131,8 +131,9 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
 
     /** A smaller scenario keeps the protocol's settings, gets no other kind of fault, and leaves no other node broken. */
     private boolean isFair(Setup setup, Setup original) {
-        List<FaultType> kinds =
-                original.faults().stream().map(planned -> planned.fault().type()).toList();
+        List<FaultType> kinds = original.faults().stream()
+                .map(planned -> planned.fault().type())
+                .toList();
         List<Fault> forGood = original.faults().stream()
                 .filter(LivenessWatch::isForGood)
                 .map(PlannedFault::fault)

@@ -125,8 +125,8 @@ public final class ResampledRuns {
     }
 
     private int jump(List<Integer> indexes, int i) {
-        return Math.abs(
-                broken.getOrDefault(indexes.get(i), 0) - broken.getOrDefault(indexes.get(i - 1), 0));
+        return Math.abs(broken.getOrDefault(indexes.get(i), 0)
+                - broken.getOrDefault(indexes.get(i - 1), 0));
     }
 
     /**

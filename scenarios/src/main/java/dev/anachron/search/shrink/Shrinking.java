@@ -166,8 +166,8 @@ record Shrinking(Trying trying) {
         }
         List<Candidate> fewer = new ArrayList<>();
         for (List<String> kept : smallSets(nodes)) {
-            fewer.addAll(
-                    current.with(frame -> keeping(frame, nodes, kept)).alsoWithMajorities(kept.size()));
+            fewer.addAll(current.with(frame -> keeping(frame, nodes, kept))
+                    .alsoWithMajorities(kept.size()));
         }
         trying.first(fewer);
     }

@@ -55,7 +55,8 @@ record Statements(Trying trying) {
                 continue;
             }
             if (statement instanceof Statement.Change
-                    && needed.stream().noneMatch(other -> other.about().equals(statement.about()))) {
+                    && needed.stream()
+                            .noneMatch(other -> other.about().equals(statement.about()))) {
                 all.stream()
                         .filter(other -> other.about().equals(statement.about()))
                         .findFirst()

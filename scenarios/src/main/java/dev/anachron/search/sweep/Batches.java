@@ -43,7 +43,8 @@ final class Batches implements InOrder.Work<List<Task>, List<List<RunLine>>> {
 
     @Override
     public List<List<RunLine>> result(List<Task> tasks) {
-        List<Task> toRun = tasks.stream().filter(task -> savedRuns(task) == null).toList();
+        List<Task> toRun =
+                tasks.stream().filter(task -> savedRuns(task) == null).toList();
         List<List<Ending>> endings = toRun.isEmpty() ? List.of() : crew.run(toRun);
         return lines(tasks, task -> endings.get(toRun.indexOf(task)));
     }

@@ -69,13 +69,18 @@ public final class Experiment {
                 .forEach(path -> varied.putIfAbsent(path, SetOption.place(path)));
         this.loader = new SweepLoader(source, varied, written);
         loader.reachVariants(grid.choices().stream().map(grid::sets).toList(), options.variants());
-        this.trials =
-                Trials.of(loader, grid, options.variants(), limits, trialsOfAllVariants(source, options, limits));
+        this.trials = Trials.of(
+                loader,
+                grid,
+                options.variants(),
+                limits,
+                trialsOfAllVariants(source, options, limits));
         checkClients();
     }
 
     /** The runs of all variants; null if the options choose none, or do not fit one of the others. */
-    private static @Nullable Trials trialsOfAllVariants(Source source, Overrides options, RunLimits limits) {
+    private static @Nullable Trials trialsOfAllVariants(
+            Source source, Overrides options, RunLimits limits) {
         if (options.variants().isEmpty()) {
             return null;
         }
@@ -96,7 +101,8 @@ public final class Experiment {
     }
 
     /** @param placesInFile receives the place in the file of each value, by its place as an option */
-    private List<List<String>> settings(Source source, Map<SourcePosition, SourcePosition> placesInFile)
+    private List<List<String>> settings(
+            Source source, Map<SourcePosition, SourcePosition> placesInFile)
             throws InvalidScenarioException {
         List<List<String>> settings = new ArrayList<>();
         Map<String, Integer> indexByPath = new HashMap<>();

@@ -73,7 +73,8 @@ public record Grid(List<String> fixed, List<List<String>> choices) {
             } else if (letter == ']' || letter == '}' || letter == ')') {
                 depth--;
             } else if (letter == ',' && depth == 0) {
-                values.add(set.substring(0, equalsAt + 1) + set.substring(from, i).strip());
+                values.add(
+                        set.substring(0, equalsAt + 1) + set.substring(from, i).strip());
                 from = i + 1;
             }
         }

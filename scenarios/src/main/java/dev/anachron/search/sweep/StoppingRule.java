@@ -42,7 +42,10 @@ public record StoppingRule(double half, String unit) {
 
     boolean reached(long seeds, Variables variables, List<Tally> tallies) {
         return half > 0
-                && seeds % (averagedMeasure(variables).isPresent() ? SEED_STEP_FOR_MEANS : SEED_STEP_FOR_CHANCES)
+                && seeds
+                                % (averagedMeasure(variables).isPresent()
+                                        ? SEED_STEP_FOR_MEANS
+                                        : SEED_STEP_FOR_CHANCES)
                         == 0
                 && isPrecise(variables, tallies);
     }
@@ -71,7 +74,8 @@ public record StoppingRule(double half, String unit) {
         if (spread == null || spread.endless() > 0 || tally.overloaded() == tally.runs()) {
             return true;
         }
-        double fullScale = Double.isFinite(measure.most()) ? measure.most() : Math.abs(spread.mean());
+        double fullScale =
+                Double.isFinite(measure.most()) ? measure.most() : Math.abs(spread.mean());
         return spread.moments().half() <= (unit.equals("%") ? half / 100 * fullScale : half);
     }
 

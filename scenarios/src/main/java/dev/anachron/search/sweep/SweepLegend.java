@@ -81,7 +81,8 @@ final class SweepLegend {
     }
 
     private static Stream<SetupValue> asVariedTime(SetupValue value) {
-        return Stream.ofNullable(value.rank() == Rank.FAULT ? VARIED_TIME_WORDS.get(value.key()) : null)
+        return Stream.ofNullable(
+                        value.rank() == Rank.FAULT ? VARIED_TIME_WORDS.get(value.key()) : null)
                 .map(words -> new SetupValue(Rank.FAULT, value.party(), value.key(), words));
     }
 }

@@ -239,7 +239,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         List<Variant> variants = variants(task.choice());
         return variants.stream()
                 .filter(variant -> !except.contains(variant.name()))
-                .map(variant -> trial(withDrawnFaults(variant, task), task, partial || variants.size() > 1))
+                .map(variant ->
+                        trial(withDrawnFaults(variant, task), task, partial || variants.size() > 1))
                 .toList();
     }
 

@@ -111,11 +111,12 @@ public final class Site {
             try (TraceStores stores = new TraceStores(scratch, TraceStores.room(pagesAtOnce()))) {
                 Report report = report(part.loaded().scenario(), part.command(), stores);
                 PageView page = PageView.of(report, FilmText::of);
-                String level = siteMap.syllabus().level(report.scenario().name()).word();
+                String level =
+                        siteMap.syllabus().level(report.scenario().name()).word();
                 SiteView.Entry entry = SiteView.Entry.of(
                         part.family(), level, report.scenario().tags(), page);
-                ReportPage.Place place =
-                        new ReportPage.Place(siteMap.catalogue(), address, file, siteMap.links(file));
+                ReportPage.Place place = new ReportPage.Place(
+                        siteMap.catalogue(), address, file, siteMap.links(file));
                 folder.add(file, Content.of(ReportPage.html(page, part.request(), place, false)));
                 // Exercises share the picture of their scenario.
                 if (previews && file.equals(entry.file()) && Pictures.canPaint()) {
@@ -142,7 +143,8 @@ public final class Site {
         folder.add(file, Content.of(ReportPage.inSite(page)));
         SweepCharts.curves(page.summary(), page.summary().variables().question()).values().stream()
                 .findFirst()
-                .ifPresent(curve -> curvesByScenario.put(page.summary().design().scenario(), curve));
+                .ifPresent(
+                        curve -> curvesByScenario.put(page.summary().design().scenario(), curve));
         experiments.add(new SiteView.Experiment(
                 file, page.question(), page.summary().design().story().text()));
     }

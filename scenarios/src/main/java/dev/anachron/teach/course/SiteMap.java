@@ -67,7 +67,9 @@ public record SiteMap(
                         addressOf(lessons.get(i)),
                         lesson,
                         challengesDone == 0 ? practice : "",
-                        challengesDone < challengeFiles.size() ? challengeFiles.get(challengesDone) : "",
+                        challengesDone < challengeFiles.size()
+                                ? challengeFiles.get(challengesDone)
+                                : "",
                         next,
                         order());
             }

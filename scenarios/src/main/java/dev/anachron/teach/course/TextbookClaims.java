@@ -54,7 +54,8 @@ public final class TextbookClaims {
                 .map(String::strip)
                 .toList();
         if (columnTitles.isEmpty()) {
-            columnTitles = cells.stream().map(cell -> cell.toLowerCase(Locale.ROOT)).toList();
+            columnTitles =
+                    cells.stream().map(cell -> cell.toLowerCase(Locale.ROOT)).toList();
         } else if (!cells.getFirst().startsWith("--")) {
             readRow(cells);
         }

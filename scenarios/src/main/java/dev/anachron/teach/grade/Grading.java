@@ -66,7 +66,8 @@ public final class Grading {
      * @param hintStores holds the trace of the hint
      * @param onMark gets the result of each task at once
      */
-    public static Grade of(Lab lab, String student, TraceStores hintStores, Consumer<Grade.Mark> onMark)
+    public static Grade of(
+            Lab lab, String student, TraceStores hintStores, Consumer<Grade.Mark> onMark)
             throws InvalidScenarioException, IOException, InterruptedException {
         return new Grading(lab, student).grade(hintStores, onMark);
     }
@@ -89,7 +90,8 @@ public final class Grading {
                 first = first == null ? failure : first;
             }
         }
-        return new Grade(marks, first == null ? Grade.Hint.NONE : hint(first, hintStores), deterministic);
+        return new Grade(
+                marks, first == null ? Grade.Hint.NONE : hint(first, hintStores), deterministic);
     }
 
     private @Nullable TaskFailure firstFailure(Lab.Task task, TraceStores stores)
@@ -105,7 +107,8 @@ public final class Grading {
                 List<Judged> runs = runs(loaded, stores);
                 for (Judged judged : runs) {
                     if (breaksRule(judged) || !passes(judged)) {
-                        deterministic &= hasFailed || hashes(runs).equals(hashes(runs(loaded, stores)));
+                        deterministic &=
+                                hasFailed || hashes(runs).equals(hashes(runs(loaded, stores)));
                         hasFailed = true;
                         return new TaskFailure.Unmet(new FailureCause(judged), loaded);
                     }
@@ -215,8 +218,9 @@ public final class Grading {
                 false);
         Hunt.Budget budget = new Hunt.Budget(plan.runs(), Hunt.Budget.UNLIMITED, Design.Part.WHOLE);
         Loaded loaded = ScenarioLoader.load(task.scenario(), Overrides.NONE);
-        for (Variant variant :
-                loaded.scenario().variants().stream().filter(studentCode::isGraded).toList()) {
+        for (Variant variant : loaded.scenario().variants().stream()
+                .filter(studentCode::isGraded)
+                .toList()) {
             Hunt hunt = new Hunt(EditableScenario.of(loaded.variantYaml(variant.name())), scope);
             int jobs = TaskFailure.jobs(variant.setup());
             Hunt.Result result = hunt.run(

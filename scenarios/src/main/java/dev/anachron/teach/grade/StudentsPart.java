@@ -86,7 +86,8 @@ record StudentsPart(List<String> protocols) {
         List<Operation> operations = judged.operations();
         return operations.isEmpty()
                 || operations.stream().anyMatch(Operation::ok)
-                || judged.variant().expectations().stream().anyMatch(StudentsPart::capsAvailability);
+                || judged.variant().expectations().stream()
+                        .anyMatch(StudentsPart::capsAvailability);
     }
 
     private static boolean capsAvailability(Expectation expectation) {

@@ -104,7 +104,10 @@ sealed interface TaskFailure {
         @Override
         public Grade.Hint hint(TraceStores stores) throws InvalidScenarioException {
             Specimen whole = Specimen.of(
-                    namedAsHint(promise.isEmpty() ? draft : draft.withText("expect." + promise, "holds")),
+                    namedAsHint(
+                            promise.isEmpty()
+                                    ? draft
+                                    : draft.withText("expect." + promise, "holds")),
                     stores);
             if (promise.isEmpty()) {
                 Stream<String> story = whole.judged().limits().stream()
@@ -146,8 +149,8 @@ sealed interface TaskFailure {
         @Override
         public Grade.Hint hint(TraceStores stores) throws InvalidScenarioException {
             String promise = run.symptom().promise();
-            EditableScenario smallest =
-                    namedAsHint(hunt.smallest(run, shrinkTries(promise), jobs, (runs, found) -> {}));
+            EditableScenario smallest = namedAsHint(
+                    hunt.smallest(run, shrinkTries(promise), jobs, (runs, found) -> {}));
             // Blaming faults would take many more runs.
             Specimen example = List.of(FailureSignature.Kind.RULE, FailureSignature.Kind.VIOLATION)
                             .contains(run.symptom().kind())

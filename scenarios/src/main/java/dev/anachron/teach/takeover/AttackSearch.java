@@ -113,7 +113,8 @@ public final class AttackSearch {
             for (int shift = 0; shift < setup.cluster().nodes().size(); shift++) {
                 List<Tree.Mapping> varied = new ArrayList<>();
                 for (Tree.Mapping line : lines) {
-                    Tree.Mapping later = stretched((Tree.Mapping) rotated(line, shift), "at", slowdown);
+                    Tree.Mapping later =
+                            stretched((Tree.Mapping) rotated(line, shift), "at", slowdown);
                     varied.add(stretched(later, "for", slowdown));
                 }
                 List.copyOf(unbeaten).forEach(settings -> tryAttack(varied, settings));
@@ -187,7 +188,9 @@ public final class AttackSearch {
     private List<Tree.Mapping> randomAttack(List<String> settings) {
         List<Tree.Mapping> lines = new ArrayList<>();
         long atNanos = challenge.fromNanos();
-        for (int actionsLeft = Math.min(challenge.atMost(), ACTIONS_AT_MOST); actionsLeft > 0; actionsLeft--) {
+        for (int actionsLeft = Math.min(challenge.atMost(), ACTIONS_AT_MOST);
+                actionsLeft > 0;
+                actionsLeft--) {
             atNanos += SimTime.millis(random.pick(PAUSES_MILLIS));
             List<List<Tree.Mapping>> kinds =
                     possibleActions(challenge.actions(), lines, settings, atNanos);

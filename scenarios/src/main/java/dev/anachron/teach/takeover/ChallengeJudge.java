@@ -97,7 +97,8 @@ public record ChallengeJudge(
         }
     }
 
-    private Result trySettings(List<String> settings, TakenOver attacked, Run attack, long atNanos) {
+    private Result trySettings(
+            List<String> settings, TakenOver attacked, Run attack, long atNanos) {
         try {
             return compare(with(settings), attacked, attack, atNanos);
         } catch (InvalidScenarioException e) {

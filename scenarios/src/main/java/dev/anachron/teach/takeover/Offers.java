@@ -181,12 +181,13 @@ public final class Offers {
 
     private void offerAtNode(Party node, boolean wallClocks) {
         NodeId id = node.id();
-        boolean hasUnflushed =
-                setup.cluster().work().flushEveryNanos() > 0 && !hasActiveFault(FaultType.POWER_CUT, id);
+        boolean hasUnflushed = setup.cluster().work().flushEveryNanos() > 0
+                && !hasActiveFault(FaultType.POWER_CUT, id);
         if (node.up()) {
             offerFault(id, "Crash", "crash", id);
         }
-        if (offers.stream().noneMatch(offer -> offer.endsFault() && offer.party().equals(id.name()))) {
+        if (offers.stream()
+                .noneMatch(offer -> offer.endsFault() && offer.party().equals(id.name()))) {
             offerFault(id, RESTART, "restart", id);
         }
         if (node.up() || hasUnflushed) {
@@ -291,7 +292,8 @@ public final class Offers {
     /** Offers to lose, hold or duplicate each message in flight. Lines name it by link and type, since its number changes with the settings. */
     private void offerAtMessages() {
         Map<String, Integer> countByName = new HashMap<>();
-        for (Envelope envelope : soFar.inFlight().stream().limit(MESSAGES_AT_MOST).toList()) {
+        for (Envelope envelope :
+                soFar.inFlight().stream().limit(MESSAGES_AT_MOST).toList()) {
             String type = envelope.message().type();
             NodeId from = envelope.from().owner();
             NodeId to = envelope.to().owner();

@@ -160,7 +160,9 @@ final class SystemCalls {
         return all.isEmpty()
                 ? ""
                 : "; its standard error ended with"
-                        + all.subList(Math.max(0, all.size() - LAST_ERROR_LINES), all.size()).stream()
+                        + all
+                                .subList(Math.max(0, all.size() - LAST_ERROR_LINES), all.size())
+                                .stream()
                                 .map(line -> "\n  " + line)
                                 .collect(Collectors.joining());
     }
@@ -210,7 +212,8 @@ final class SystemCalls {
                 };
             default ->
                 name.startsWith("fd_")
-                        ? (memory, args) -> BAD_FILE // programs ask for folders until there are none
+                        ? (memory, args) ->
+                                BAD_FILE // programs ask for folders until there are none
                         : (memory, args) -> NOT_SUPPORTED;
         };
     }

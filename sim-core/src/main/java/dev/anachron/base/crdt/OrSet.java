@@ -71,7 +71,8 @@ public record OrSet(SortedMap<Version, Value> added, VersionVector seen, Value.I
             }
         }
         for (Map.Entry<Version, Value> ownEntry : Maps.changes(other.added, added)) {
-            if (other.seen.covers(ownEntry.getKey()) && !other.added.containsKey(ownEntry.getKey())) {
+            if (other.seen.covers(ownEntry.getKey())
+                    && !other.added.containsKey(ownEntry.getKey())) {
                 both = both.without(ownEntry.getKey());
             }
         }
@@ -87,7 +88,8 @@ public record OrSet(SortedMap<Version, Value> added, VersionVector seen, Value.I
             remaining = new Value.Items(
                     items.items().stream().filter(item -> !lost.contains(item)).toList());
         }
-        return new OrSet(newTags, newSeen, remaining.union(Value.Items.of(itemsOnlyIn(newTags, added))));
+        return new OrSet(
+                newTags, newSeen, remaining.union(Value.Items.of(itemsOnlyIn(newTags, added))));
     }
 
     private static List<Value> itemsOnlyIn(

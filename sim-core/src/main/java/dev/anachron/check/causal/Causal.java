@@ -46,6 +46,8 @@ public final class Causal extends OrderChecker {
 
     private static Verdict validVerdict(Dependencies dependencies, Clocks clocks) {
         return Reads.allFit(
-                dependencies, reads -> Testable.byPast(dependencies, reads, clocks), "were causally consistent.");
+                dependencies,
+                reads -> Testable.byPast(dependencies, reads, clocks),
+                "were causally consistent.");
     }
 }

@@ -57,12 +57,15 @@ public final class CausalConvergence extends OrderChecker {
         if (order.sorted() == null) {
             return Witness.circular(order);
         }
-        Verdict sessionBreach = dependencies.knowledge().shown() ? sessionBreach(dependencies) : null;
+        Verdict sessionBreach =
+                dependencies.knowledge().shown() ? sessionBreach(dependencies) : null;
         if (sessionBreach != null) {
             return sessionBreach;
         }
         return Reads.allFit(
-                dependencies, all -> Testable.byPast(dependencies, all, clocks), "each fit one order of all changes.");
+                dependencies,
+                all -> Testable.byPast(dependencies, all, clocks),
+                "each fit one order of all changes.");
     }
 
     /**

@@ -70,7 +70,8 @@ public final class Convergence extends AbstractChecker {
         return judgedObjects == 0
                 ? Verdict.untested("Nothing to judge: no two clients or replicas were asked for an"
                         + " object that had been changed, after a quiet time.")
-                : Verdict.valid("In the end all agreed (" + Counts.of(judgedObjects, "object") + ").");
+                : Verdict.valid(
+                        "In the end all agreed (" + Counts.of(judgedObjects, "object") + ").");
     }
 
     private static List<Operation> lastReads(List<Operation> operations, long lastFaultNanos) {
@@ -83,7 +84,8 @@ public final class Convergence extends AbstractChecker {
         Map<Reader, Operation> last = new LinkedHashMap<>();
         for (Operation operation : operations) {
             boolean late = settledNanos < SimTime.NEVER - QUIET_NANOS
-                    && (settledNanos == Long.MIN_VALUE || operation.invokedNanos() >= settledNanos + QUIET_NANOS);
+                    && (settledNanos == Long.MIN_VALUE
+                            || operation.invokedNanos() >= settledNanos + QUIET_NANOS);
             if (operation.ok() && operation.isRead() && late) {
                 last.put(
                         new Reader(

@@ -131,14 +131,15 @@ public final class SingleSystemImage extends TraceChecker {
 
     private static @Nullable Verdict judge(
             Fact.Informed informed, Noted noted, @Nullable Noted before, Replay replay) {
-        String sighting = noted.node() + " saw the state of entry " + informed.at().position() + " at "
-                + SimTime.moment(noted.atNanos());
+        String sighting = noted.node() + " saw the state of entry "
+                + informed.at().position() + " at " + SimTime.moment(noted.atNanos());
         if (before != null
                 && before.fact() instanceof Fact.Informed earlier
                 && earlier.at().position() > informed.at().position()) {
             return Verdict.invalid(
-                    sighting + ", although it had seen that of entry " + earlier.at().position() + " at "
-                            + SimTime.moment(before.atNanos()) + ".",
+                    sighting + ", although it had seen that of entry "
+                            + earlier.at().position() + " at " + SimTime.moment(before.atNanos())
+                            + ".",
                     List.of(Evidence.of(before), Evidence.of(noted)));
         }
         Value expected = replay.answer(informed);

@@ -34,13 +34,14 @@ public final class LeaderAppendOnly extends Invariant {
             offence = "removed its entries from " + truncate.fromIndex() + " on";
         } else if (noted.fact() instanceof Fact.Append append
                 && append.entry().position() != replica.lastIndex() + 1) {
-            offence = "put " + append.entry() + " into its log, which ended at " + replica.lastIndex();
+            offence = "put " + append.entry() + " into its log, which ended at "
+                    + replica.lastIndex();
         }
         return offence == null
                 ? null
                 : broken(
-                        noted.node() + ", " + role.role() + " of " + Roles.reign(role) + ", " + offence
-                                + " at " + SimTime.moment(noted.atNanos()) + ".",
+                        noted.node() + ", " + role.role() + " of " + Roles.reign(role) + ", "
+                                + offence + " at " + SimTime.moment(noted.atNanos()) + ".",
                         Evidence.of(noted));
     }
 }

@@ -177,7 +177,8 @@ final class LogCopy {
         Version other = leading.entryAt(position);
         return (ownEntry != null && other != null)
                 ? !ownEntry.equals(other)
-                : (leading.length() < position || (ownEntry != null && leading.installedUpTo >= position))
+                : (leading.length() < position
+                                || (ownEntry != null && leading.installedUpTo >= position))
                         && leading.epoch() > change.entry().epoch();
     }
 
@@ -207,7 +208,8 @@ final class LogCopy {
             executedIndex = new Found(new LinkedHashSet<>(), new ByPosition<>());
             for (Executed executed = state; executed != null; executed = executed.before()) {
                 executedIndex.contents().add(executed.apply().content());
-                executedIndex.at()
+                executedIndex
+                        .at()
                         .putIfAbsent(
                                 executed.apply().entry().position(),
                                 executed.apply().entry());

@@ -80,7 +80,9 @@ public final class ProvenLosses {
             return List.of();
         }
         Remains remains = part.answer(REMAINS);
-        return BindingWrites.of(part).stream().filter(write -> !remains.has(write)).toList();
+        return BindingWrites.of(part).stream()
+                .filter(write -> !remains.has(write))
+                .toList();
     }
 
     private static Remains findRemains(Dossier part) {

@@ -135,7 +135,11 @@ public final class LevelMap {
                 .toList();
         for (int i = 0; i < below.size(); i++) {
             boolean last = i == below.size() - 1;
-            draw(below.get(i), childPrefix + (last ? "└─ " : "├─ "), childPrefix + (last ? "   " : "│  "), lines);
+            draw(
+                    below.get(i),
+                    childPrefix + (last ? "└─ " : "├─ "),
+                    childPrefix + (last ? "   " : "│  "),
+                    lines);
         }
     }
 

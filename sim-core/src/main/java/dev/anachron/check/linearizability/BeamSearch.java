@@ -43,7 +43,8 @@ final class BeamSearch {
             found = withBeam(TINY_WIDTH);
         }
         if (!found.decided()) {
-            found = withoutBeam(EASY_BASE + (long) EASY_PER_CALL * encoded.calls().size());
+            found = withoutBeam(
+                    EASY_BASE + (long) EASY_PER_CALL * encoded.calls().size());
         }
         for (int width = NARROW_WIDTH; width <= WIDEST && !found.decided(); width *= 4) {
             found = withBeam(width);

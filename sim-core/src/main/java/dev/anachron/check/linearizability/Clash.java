@@ -43,7 +43,8 @@ record Clash(Entries entries, int entry, long ownValue, long otherValue, int fro
                 concerned.add(i);
             }
         }
-        List<Integer> few = concerned.size() <= FULL_PROOF_LIMIT ? concerned : keyEntries(concerned);
+        List<Integer> few =
+                concerned.size() <= FULL_PROOF_LIMIT ? concerned : keyEntries(concerned);
         return operationsAt(
                 withoutReads(ownValue, withoutReads(otherValue, few, contradict), contradict));
     }
@@ -72,8 +73,12 @@ record Clash(Entries entries, int entry, long ownValue, long otherValue, int fro
                     .filter(i -> entries.content(i) == content)
                     .toList();
             cluster.stream().filter(entries::writes).forEach(few::add);
-            returnedInTime(cluster).min(Comparator.comparingLong(entries::answered)).ifPresent(few::add);
-            returnedInTime(cluster).max(Comparator.comparingLong(entries::called)).ifPresent(few::add);
+            returnedInTime(cluster)
+                    .min(Comparator.comparingLong(entries::answered))
+                    .ifPresent(few::add);
+            returnedInTime(cluster)
+                    .max(Comparator.comparingLong(entries::called))
+                    .ifPresent(few::add);
         }
         return List.copyOf(few);
     }

@@ -106,7 +106,9 @@ final class Contradiction {
         int failingIndex = beginnings.length;
         int back = 1;
         while (failingIndex - provingIndex > 1) {
-            int middle = pastForgotten ? (provingIndex + failingIndex) >>> 1 : Math.max(1, failingIndex - back);
+            int middle = pastForgotten
+                    ? (provingIndex + failingIndex) >>> 1
+                    : Math.max(1, failingIndex - back);
             back *= 2;
             boolean[] before = kept.clone();
             for (int i = 0; i < kept.length; i++) {
@@ -223,7 +225,8 @@ final class Contradiction {
         }
         return onlyReadsAndWrites
                 ? EncodedCalls.of(effects, Call.binding(candidate))
-                : EncodedCalls.of(effects, candidate, Arrays.copyOf(effectNumbers, candidate.size()));
+                : EncodedCalls.of(
+                        effects, candidate, Arrays.copyOf(effectNumbers, candidate.size()));
     }
 
     /**

@@ -230,7 +230,9 @@ final class Effects {
     private void grow(int effect, int state) {
         int[] known = steps[effect];
         int from = known.length == 0 ? state : Math.min(firstState[effect], state);
-        int end = known.length == 0 ? state + 1 : Math.max(firstState[effect] + known.length, state + 1);
+        int end = known.length == 0
+                ? state + 1
+                : Math.max(firstState[effect] + known.length, state + 1);
         int size = Math.max(end - from, Math.min(2 * known.length, states.size() - from + FEW));
         int[] more = new int[Math.max(2, size)];
         Arrays.fill(more, NOT_TRIED);

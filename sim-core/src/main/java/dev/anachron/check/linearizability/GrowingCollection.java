@@ -61,7 +61,9 @@ final class GrowingCollection {
     static @Nullable GrowingCollection of(List<Operation> recorded) {
         ObjectKind kind = ObjectKind.of(recorded);
         List<Operation> operations = ProgramOrder.moved(
-                kind instanceof ObjectKind.Text ? Elements.withSplitReads(recorded, kind) : recorded);
+                kind instanceof ObjectKind.Text
+                        ? Elements.withSplitReads(recorded, kind)
+                        : recorded);
         if (kind.accumulates() && (!kind.grows() || !kind.hasItems())) {
             return null;
         }
@@ -128,7 +130,9 @@ final class GrowingCollection {
         for (Value item : Value.items(read.value())) {
             if (conflict.contains(item)) {
                 String key = read.command().key();
-                restrictedValue = (isList ? new Command.Append(key, item) : new Command.Insert(key, item))
+                restrictedValue = (isList
+                                ? new Command.Append(key, item)
+                                : new Command.Insert(key, item))
                         .appliedTo(restrictedValue);
             }
         }
@@ -168,7 +172,8 @@ final class GrowingCollection {
     }
 
     /** Two items that show that a read does not continue a shorter one; empty if it does. */
-    private List<Value> divergingItems(List<Value> before, List<Value> items, List<Value> newItems) {
+    private List<Value> divergingItems(
+            List<Value> before, List<Value> items, List<Value> newItems) {
         if (isList) {
             for (int i = 0; i < before.size(); i++) {
                 if (!before.get(i).equals(items.get(i))) {

@@ -192,7 +192,8 @@ final class JustInTimeSearch {
      * configuration is not new.
      */
     private boolean outOfTime() {
-        long comparisons = visited.comparisons() + current.comparisons() + afterReturn.comparisons();
+        long comparisons =
+                visited.comparisons() + current.comparisons() + afterReturn.comparisons();
         return explored > budget.configurations()
                 || comparisons / COMPARISONS_PER_UNIT > budget.configurations()
                 || extensions * open.kinds() / COMPARISONS_PER_UNIT > budget.configurations()
@@ -228,7 +229,10 @@ final class JustInTimeSearch {
                 visit(true, false);
             }
         }
-        while (afterReturn.alive() < beamWidth && !toExtend.isEmpty() && !outOfTime() && !outOfMemory()) {
+        while (afterReturn.alive() < beamWidth
+                && !toExtend.isEmpty()
+                && !outOfTime()
+                && !outOfMemory()) {
             int entry = toExtend.removeFirst();
             int index = Math.max(entry, ~entry);
             if (visited.isAlive(index)) {

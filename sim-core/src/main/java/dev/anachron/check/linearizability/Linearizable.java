@@ -83,7 +83,9 @@ public final class Linearizable extends AbstractChecker {
             if (overtaking != null) {
                 return invalid(
                         history,
-                        new Wording(overtaking.sentence(), withRealTimes(history, overtaking.operations())));
+                        new Wording(
+                                overtaking.sentence(),
+                                withRealTimes(history, overtaking.operations())));
             }
             GrowingCollection collection =
                     GrowingCollection.isLarge(operations) ? GrowingCollection.of(operations) : null;
@@ -206,7 +208,8 @@ public final class Linearizable extends AbstractChecker {
     private static Verdict invalid(
             History history, List<Operation> operations, EncodedCalls encoded, Found found) {
         return invalid(
-                history, wording(withRealTimes(history, operations), encoded, found, history.words()));
+                history,
+                wording(withRealTimes(history, operations), encoded, found, history.words()));
     }
 
     /** The verdict on a breach in a large collection, in the terms of the items that matter. */
@@ -238,7 +241,9 @@ public final class Linearizable extends AbstractChecker {
                         .toList(),
                 timed,
                 words);
-        return simple != null ? simple : Wordings.of(minimalProof(encoded, found, timed), timed, words);
+        return simple != null
+                ? simple
+                : Wordings.of(minimalProof(encoded, found, timed), timed, words);
     }
 
     private static Verdict invalid(History history, Wording wording) {
@@ -249,7 +254,8 @@ public final class Linearizable extends AbstractChecker {
                         .toList());
     }
 
-    private static List<Operation> minimalProof(EncodedCalls encoded, Found found, List<Operation> timed) {
+    private static List<Operation> minimalProof(
+            EncodedCalls encoded, Found found, List<Operation> timed) {
         BitSet core = new BitSet();
         Contradiction.within(encoded, found).forEach(call -> core.set(call.operation()));
         return timed.stream().filter(operation -> core.get(operation.id())).toList();

@@ -31,7 +31,8 @@ final class Observed {
     }
 
     static Observed by(ObjectKind kind, List<Call> calls) {
-        Class<?> valueType = kind instanceof ObjectKind.Text ? Value.Text.class : Value.Listing.class;
+        Class<?> valueType =
+                kind instanceof ObjectKind.Text ? Value.Text.class : Value.Listing.class;
         Observed observed = new Observed(kind.appends()
                 && calls.stream()
                         .map(Call::command)

@@ -50,7 +50,8 @@ final class OtherAnswers {
             OtherAnswers object =
                     objects.computeIfAbsent(operation.command().key(), _ -> new OtherAnswers());
             if (operation.outcome() != Outcome.FAIL && leavesValue(operation)) {
-                object.firstChangeNanos = Math.min(object.firstChangeNanos, operation.invokedNanos());
+                object.firstChangeNanos =
+                        Math.min(object.firstChangeNanos, operation.invokedNanos());
             }
         }
         for (Operation operation : operations) {

@@ -81,12 +81,15 @@ final class Returns {
      * branch, which no processor could predict.
      */
     private int earlier(int left, int right) {
-        long order = returnNanos[left] == returnNanos[right] ? payloads[left] - payloads[right] : returnNanos[left] - returnNanos[right];
+        long order = returnNanos[left] == returnNanos[right]
+                ? payloads[left] - payloads[right]
+                : returnNanos[left] - returnNanos[right];
         return (int) (order >>> (Long.SIZE - 1));
     }
 
     private boolean later(int place, long otherNanos, long otherPayload) {
-        return returnNanos[place] > otherNanos || (returnNanos[place] == otherNanos && payloads[place] > otherPayload);
+        return returnNanos[place] > otherNanos
+                || (returnNanos[place] == otherNanos && payloads[place] > otherPayload);
     }
 
     private void move(int from, int to) {

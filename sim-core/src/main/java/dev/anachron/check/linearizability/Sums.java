@@ -105,7 +105,8 @@ final class Sums {
                         other.client().owner() + "'s " + CommandWords.owned(other.command())
                                 + " returned "
                                 + other.value().text()
-                                + " at " + words.moment(other.returnedNanos(), suspect.invokedNanos())
+                                + " at "
+                                + words.moment(other.returnedNanos(), suspect.invokedNanos())
                                 + ", too, although one of the two came first.",
                         other))
                 .orElse(null);
@@ -123,7 +124,8 @@ final class Sums {
     }
 
     private Wording wording(Operation suspect, String objection, Operation... others) {
-        String sentence = suspect.text() + " at " + words.moment(suspect.invokedNanos()) + ", but " + objection;
+        String sentence = suspect.text() + " at " + words.moment(suspect.invokedNanos()) + ", but "
+                + objection;
         return Wording.of(sentence, Stream.concat(Stream.of(others), Stream.of(suspect)));
     }
 }

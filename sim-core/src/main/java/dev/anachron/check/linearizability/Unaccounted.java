@@ -89,12 +89,15 @@ final class Unaccounted {
         if (demand == null) {
             return null;
         }
-        Set<Operation> vain = mayMeet(null, demand) ? null : impossibleCauses(null, observer, demand);
+        Set<Operation> vain =
+                mayMeet(null, demand) ? null : impossibleCauses(null, observer, demand);
         if (vain != null) {
             return wording(null, observer, demand, vain);
         }
         Operation earlier = lastInformative(observer);
-        vain = earlier == null || mayMeet(earlier, demand) ? null : impossibleCauses(earlier, observer, demand);
+        vain = earlier == null || mayMeet(earlier, demand)
+                ? null
+                : impossibleCauses(earlier, observer, demand);
         return vain == null ? null : wording(earlier, observer, demand, vain);
     }
 
@@ -165,7 +168,8 @@ final class Unaccounted {
         return true;
     }
 
-    private static boolean between(@Nullable Operation earlier, Operation change, Operation observer) {
+    private static boolean between(
+            @Nullable Operation earlier, Operation change, Operation observer) {
         return change.id() != observer.id()
                 && !observer.precedes(change)
                 && (earlier == null || (change.id() != earlier.id() && !change.precedes(earlier)));

@@ -169,7 +169,9 @@ final class UniqueQueue {
                 latestOutNanos = Math.max(latestOutNanos, inOrder.get(next++).outCalled);
             }
             long filledNanos = latestOutNanos;
-            for (int i = next; i < inOrder.size() && inOrder.get(i).inReturned() < filledNanos; i++) {
+            for (int i = next;
+                    i < inOrder.size() && inOrder.get(i).inReturned() < filledNanos;
+                    i++) {
                 if (dequeue.returnedNanos() < filledNanos) {
                     break;
                 }

@@ -36,7 +36,8 @@ final class Wordings {
      * @param all every operation on the object, to find out who wrote what was read
      */
     static Wording of(List<Operation> core, List<Operation> all, OperationWords words) {
-        Wording wording = onlyReadsAndWrites(all) ? ofReads(core, all, words) : simple(core, all, words);
+        Wording wording =
+                onlyReadsAndWrites(all) ? ofReads(core, all, words) : simple(core, all, words);
         if (wording == null && core.size() == 1) {
             wording = Sums.tooMuch(core.getFirst(), all, words);
         }
@@ -141,7 +142,8 @@ final class Wordings {
             return null;
         }
         return wording(
-                readText(read, other, words) + ", but " + other.client().owner() + " had already read "
+                readText(read, other, words) + ", but " + other.client().owner()
+                        + " had already read "
                         + other.value().text() + " at "
                         + words.moment(other.returnedNanos(), read.invokedNanos())
                         + (source == null
@@ -212,7 +214,8 @@ final class Wordings {
                 }
                 if (older != null) {
                     return wording(
-                            readText(read, witness, words) + ", but " + finishedText(witness) + " at "
+                            readText(read, witness, words) + ", but " + finishedText(witness)
+                                    + " at "
                                     + words.moment(witness.returnedNanos(), read.invokedNanos())
                                     + ", and "
                                     + (newer.equals(witness) ? "that" : operationText(newer))
@@ -279,7 +282,8 @@ final class Wordings {
             Operation source = operation.isRead() ? writerOf(operation, all) : null;
             // a contradiction that holds for every initial value must not begin earlier: everything
             // since then would become part of it
-            if (source != null && (onlyReadsAndWrites(all) || source.invokedNanos() >= beginNanos)) {
+            if (source != null
+                    && (onlyReadsAndWrites(all) || source.invokedNanos() >= beginNanos)) {
                 named.add(source);
             }
         }

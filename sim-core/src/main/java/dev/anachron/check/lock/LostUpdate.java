@@ -50,8 +50,12 @@ public record LostUpdate(Operation lost, Operation by) {
                 lastRead.put(clientAndKey, operation.version());
             }
             Version seen = lastRead.get(clientAndKey);
-            Version written = operation.ok() ? operation.version() : unacknowledged.takenAs(operation);
-            if (FencedWrites.is(operation) && seen != null && written != null && seen.precedes(written)) {
+            Version written =
+                    operation.ok() ? operation.version() : unacknowledged.takenAs(operation);
+            if (FencedWrites.is(operation)
+                    && seen != null
+                    && written != null
+                    && seen.precedes(written)) {
                 acknowledged
                         .getOrDefault(key, new TreeMap<>())
                         .subMap(seen, false, written, false)

@@ -74,8 +74,8 @@ final class FinalValues {
                     Collections.singleton(read.invokedNanos()));
         }
         String name = "the final read" + (read.servedBy() == null ? "" : " at " + read.servedBy());
-        List<Operation> lost =
-                Stream.concat(lacked.stream(), lostAfterRead(last, run.history())).toList();
+        List<Operation> lost = Stream.concat(lacked.stream(), lostAfterRead(last, run.history()))
+                .toList();
         List<Value> items = items(lost);
         if (!lost.isEmpty()) {
             return Verdict.invalid(

@@ -203,9 +203,10 @@ public final class LastRead {
 
     /** The acknowledged removals whose items the read has. */
     Stream<Operation> undoneRemovals() {
-        return certainlyDone().filter(change -> change.command() instanceof Command.Remove remove
-                && has(remove.item())
-                && !mayBeInsertedAfter(remove.item(), change));
+        return certainlyDone()
+                .filter(change -> change.command() instanceof Command.Remove remove
+                        && has(remove.item())
+                        && !mayBeInsertedAfter(remove.item(), change));
     }
 
     /** Goes backwards, since a late insertion is the likeliest to follow. */
@@ -260,7 +261,8 @@ public final class LastRead {
                 + perhapsDone()
                         .mapToLong(operation -> Math.max(0, sign * Operations.delta(operation)))
                         .sum()
-                + certainlyDone().mapToLong(operation -> Math.min(0, sign * Operations.delta(operation)))
+                + certainlyDone()
+                        .mapToLong(operation -> Math.min(0, sign * Operations.delta(operation)))
                         .sum();
     }
 

@@ -55,7 +55,9 @@ final class LostSums {
         return rightReads == 0
                 ? Verdict.untested("There was no last read.")
                 : Verdict.valid("Nothing is lost: "
-                        + (rightReads == 1 ? "the last read shows" : "all " + rightReads + " last reads show")
+                        + (rightReads == 1
+                                ? "the last read shows"
+                                : "all " + rightReads + " last reads show")
                         + " every acknowledged addition.");
     }
 

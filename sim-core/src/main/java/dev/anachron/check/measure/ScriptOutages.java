@@ -57,7 +57,8 @@ final class ScriptOutages extends ClientOutages {
                 }
                 nextMissed.put(kind, new Missed(step.invokedNanos(), toNanos));
                 Interval outage = new Interval(step.invokedNanos(), toNanos);
-                byShardAndKind.computeIfAbsent(List.of(shard, kind), _ -> new ArrayList<>())
+                byShardAndKind
+                        .computeIfAbsent(List.of(shard, kind), _ -> new ArrayList<>())
                         .add(outage);
                 if (outage.toNanos() == run.endNanos()) {
                     open.add(outage);
@@ -92,6 +93,7 @@ final class ScriptOutages extends ClientOutages {
 
     @Override
     List<Interval> outages(RequestSeries series) {
-        return byShardAndKind.getOrDefault(List.of(series.part.shard().name(), series.kind), List.of());
+        return byShardAndKind.getOrDefault(
+                List.of(series.part.shard().name(), series.kind), List.of());
     }
 }

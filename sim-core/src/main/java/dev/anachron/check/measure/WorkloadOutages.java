@@ -52,7 +52,10 @@ final class WorkloadOutages extends ClientOutages {
 
     /** @param requests the requests of all the client's series, in the order of their calls */
     WorkloadOutages(
-            Dossier run, Interval workload, List<Operation> requests, List<RequestSeries> allSeries) {
+            Dossier run,
+            Interval workload,
+            List<Operation> requests,
+            List<RequestSeries> allSeries) {
         this.run = run;
         this.workload = workload;
         this.requests = requests;
@@ -76,7 +79,8 @@ final class WorkloadOutages extends ClientOutages {
                 outages.computeIfAbsent(series, _ -> new ArrayList<>())
                         .add(shownPart(misses, time).within(running));
                 unavailable.addAll(isSampled ? estimate(misses, time, answerNanos) : List.of(time));
-                if (series.answerAfter(misses.last()) == SimTime.NEVER && mayContinue(misses, time)) {
+                if (series.answerAfter(misses.last()) == SimTime.NEVER
+                        && mayContinue(misses, time)) {
                     open.add(time);
                 }
             }

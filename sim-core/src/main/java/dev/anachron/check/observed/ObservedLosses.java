@@ -111,9 +111,12 @@ public final class ObservedLosses {
         }
         for (int i : deciding) {
             Operation read = object.reads().get(i).read();
-            List<Operation> missing = neverShownFrom(object, i, write -> settling().mustShow(read, write));
+            List<Operation> missing =
+                    neverShownFrom(object, i, write -> settling().mustShow(read, write));
             if (!missing.isEmpty() && RequestLog.of(run).isStrong(read)) {
-                addLosses(hasOneCopy(object) ? neverShownFrom(object, i, write -> true) : missing, read);
+                addLosses(
+                        hasOneCopy(object) ? neverShownFrom(object, i, write -> true) : missing,
+                        read);
             }
         }
     }
@@ -156,7 +159,8 @@ public final class ObservedLosses {
                 object,
                 from,
                 write -> !(write.command() instanceof Command.Remove)
-                        && (isMarkedFinal || (isLongBefore(write, first) && !wasOnlyLate(write, object))));
+                        && (isMarkedFinal
+                                || (isLongBefore(write, first) && !wasOnlyLate(write, object))));
         // A strong read speaks for the whole store, and a weak one only for its node.
         addLosses(
                 missing.stream()
@@ -218,7 +222,9 @@ public final class ObservedLosses {
     private void findInRecorded(ObservedObject object) {
         int from = firstFinalRead(object);
         if (from < object.reads().size()) {
-            addLosses(neverShownFrom(object, from, write -> true), object.reads().get(from).read());
+            addLosses(
+                    neverShownFrom(object, from, write -> true),
+                    object.reads().get(from).read());
         } else if (from > 0) {
             Operation last = object.reads().get(from - 1).read();
             boolean nodeIsKnown = last.servedBy() != null || !(object.type() instanceof Register);
@@ -253,8 +259,10 @@ public final class ObservedLosses {
         return reads.size() - (decides ? 1 : 0);
     }
 
-    private List<Operation> neverShownFrom(ObservedObject object, int read, Predicate<Operation> eligible) {
-        return object.neverShown(read, write -> !alreadyLost.get(write.id()) && eligible.test(write));
+    private List<Operation> neverShownFrom(
+            ObservedObject object, int read, Predicate<Operation> eligible) {
+        return object.neverShown(
+                read, write -> !alreadyLost.get(write.id()) && eligible.test(write));
     }
 
     private void addLosses(List<Operation> writes, Operation read) {

@@ -72,14 +72,15 @@ final class SettlingTimes {
             if (run.trace().shards().home(node) != null) {
                 add(stop, !crash, times);
                 if (crash) {
-                    downByNode.computeIfAbsent(node, _ -> new ArrayList<>())
+                    downByNode
+                            .computeIfAbsent(node, _ -> new ArrayList<>())
                             .add(new Interval(stop.fromNanos(), stop.toNanos()));
                 }
             }
         }
         this.disturbedTimes = Interval.union(times);
-        this.anyNodeDown =
-                Interval.union(downByNode.values().stream().flatMap(List::stream).toList());
+        this.anyNodeDown = Interval.union(
+                downByNode.values().stream().flatMap(List::stream).toList());
         ObservedObject.of(run).stream()
                 .flatMap(ObservedObject::acknowledged)
                 .forEach(change -> acknowledgements
@@ -104,7 +105,8 @@ final class SettlingTimes {
 
     /** Whether nothing disturbed the store during a read, and for this long before it. */
     boolean isCalm(Operation read, long nanos) {
-        return !new Interval(read.invokedNanos() - nanos, read.returnedNanos()).overlaps(disturbedTimes);
+        return !new Interval(read.invokedNanos() - nanos, read.returnedNanos())
+                .overlaps(disturbedTimes);
     }
 
     /** Whether the node that acknowledged a write crashed between that and a read. */
@@ -123,8 +125,10 @@ final class SettlingTimes {
     /** Whether the node of a read is in charge of a write, because it acknowledged it or took over, and has recovered. */
     boolean mustShow(Operation read, Operation write) {
         NodeId node = node(read);
-        boolean onlyNode = run.trace().shards().of(read.command().key()).nodes().equals(List.of(node));
-        if ((run.history().circumstances().leaderless() && !onlyNode) || node.equals(read.client())) {
+        boolean onlyNode =
+                run.trace().shards().of(read.command().key()).nodes().equals(List.of(node));
+        if ((run.history().circumstances().leaderless() && !onlyNode)
+                || node.equals(read.client())) {
             return false;
         }
         Interval crash = crashBetween(write, read);

@@ -95,7 +95,8 @@ final class AmbiguousAnswers {
                     ? Effect.of(operation)
                     : Operations.addedItem(operation.command());
             if (produced != null) {
-                producers.computeIfAbsent(List.of(object, produced), _ -> new ArrayList<>(1))
+                producers
+                        .computeIfAbsent(List.of(object, produced), _ -> new ArrayList<>(1))
                         .add(change);
             } else if (operation.command() instanceof Command.Remove remove) {
                 removed.add(List.of(object, remove.item()));
@@ -177,7 +178,8 @@ final class AmbiguousAnswers {
             long least = prefixSums[ofChain[ofChain.length - 1]] - missing;
             if (least > 0) {
                 found.add(ofChain[
-                        BinarySearch.first(0, ofChain.length - 1, i -> prefixSums[ofChain[i]] >= least)]);
+                        BinarySearch.first(
+                                0, ofChain.length - 1, i -> prefixSums[ofChain[i]] >= least)]);
             }
         }
         return found.toArray();
@@ -256,7 +258,8 @@ final class AmbiguousAnswers {
             int earlier = through.applyAsInt(change);
             if (earlier >= 0
                     && !(deps.operation(read).value() instanceof Value.Siblings)
-                    && Operations.sum(deps.operation(earlier)) > Operations.sum(deps.operation(read))) {
+                    && Operations.sum(deps.operation(earlier))
+                            > Operations.sum(deps.operation(read))) {
                 return new Lack(new int[] {change}, new int[] {earlier});
             }
         }
@@ -286,7 +289,8 @@ final class AmbiguousAnswers {
                 }
                 if (command instanceof Command.Remove remove && shown.contains(remove.item())) {
                     List<Integer> inserted = producersOf(object, remove.item());
-                    if (inserted.stream().allMatch(insertion -> deps.madeBefore(insertion, change))) {
+                    if (inserted.stream()
+                            .allMatch(insertion -> deps.madeBefore(insertion, change))) {
                         return new Lack(
                                 new int[] {last},
                                 IntStream.concat(

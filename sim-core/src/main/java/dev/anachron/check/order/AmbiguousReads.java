@@ -62,7 +62,10 @@ public final class AmbiguousReads {
             Function<Dependencies, List<Serialization>> goals,
             long steps) {
         return settleBy(
-                deps, initial, doubt, () -> new Serializations(steps).all(goals.apply(deps.whole())));
+                deps,
+                initial,
+                doubt,
+                () -> new Serializations(steps).all(goals.apply(deps.whole())));
     }
 
     /** Tries to settle an undecided verdict by a search, unless the history is too long or versions are known. */

@@ -60,7 +60,8 @@ final class Answers {
         int[] knownTo = new int[deps.size()];
         for (int[] chain : deps.chains()) {
             for (int operation : chain) {
-                newlySeen[operation] = firstSeen(changesSeen(operation), deps.chain(operation) + 1, knownTo);
+                newlySeen[operation] =
+                        firstSeen(changesSeen(operation), deps.chain(operation) + 1, knownTo);
             }
         }
     }
@@ -184,15 +185,17 @@ final class Answers {
     private boolean returnedOlder(int read, int change) {
         int source = deps.source(read);
         boolean older = source == Source.INITIAL
-                || (source >= 0 && (deps.madeBefore(source, change) || deps.reversed(change, source)));
+                || (source >= 0
+                        && (deps.madeBefore(source, change) || deps.reversed(change, source)));
         return older && !looksNewer(read, change);
     }
 
     /** Whether a change that is not older than this one left the value read, so that the client cannot notice an old version. */
     private boolean looksNewer(int index, int change) {
         Operation read = deps.operation(index);
-        List<Operation> same =
-                deps.knowledge().byStore() && !hasUniqueValue(index) ? producersOf(read) : List.of();
+        List<Operation> same = deps.knowledge().byStore() && !hasUniqueValue(index)
+                ? producersOf(read)
+                : List.of();
         int called = BinarySearch.firstIndex(
                 same, operation -> operation.invokedNanos() > read.returnedNanos());
         for (int at = called - 1; at >= 0; at--) {

@@ -78,7 +78,9 @@ public final class Clocks {
 
     /** The place of the last operation in a chain that came before this one; 0 if there is none. */
     public int before(int operation, int chain) {
-        return chain == deps.chain(operation) ? deps.place(operation) - 1 : vectors[operation][chain];
+        return chain == deps.chain(operation)
+                ? deps.place(operation) - 1
+                : vectors[operation][chain];
     }
 
     public boolean precedes(int first, int second) {

@@ -137,8 +137,8 @@ public final class Elements {
         IntList changes = new IntList();
         int at = 0;
         while (at < text.length()) {
-            Map.Entry<String, Integer> first =
-                    byText.floorEntry(text.substring(at, Math.min(text.length(), at + longestText)));
+            Map.Entry<String, Integer> first = byText.floorEntry(
+                    text.substring(at, Math.min(text.length(), at + longestText)));
             if (first == null || !text.startsWith(first.getKey(), at)) {
                 return null;
             }

@@ -23,6 +23,7 @@ final class Filling {
     private final Dependencies deps;
     /** By change, the first and the last gap in which it can be. */
     private final int[] firstGap;
+
     private final int[] lastGap;
     /** Varies the selection, in case the first one leaves too little for later gaps. 0 adds no randomness. */
     private final int salt;
@@ -101,7 +102,9 @@ final class Filling {
             int[] changes = chains.get(chain);
             int until = placedCount[chain];
             for (int i = until; i < changes.length && firstGap[changes[i]] <= gap; i++) {
-                until = lastGap[changes[i]] <= gap && deps.operation(changes[i]).ok() ? i + 1 : until;
+                until = lastGap[changes[i]] <= gap && deps.operation(changes[i]).ok()
+                        ? i + 1
+                        : until;
             }
             sum += place(chain, until, gap);
         }
@@ -175,8 +178,9 @@ final class Filling {
     }
 
     private boolean mayBeIn(int change, int gap) {
-        int before =
-                deps.operation(change).ok() ? Dependencies.NONE : deps.clientOrder().lastBefore(change);
+        int before = deps.operation(change).ok()
+                ? Dependencies.NONE
+                : deps.clientOrder().lastBefore(change);
         while (before >= 0 && !deps.isChange(before)) {
             before = deps.clientOrder().previousAnswer(before);
         }

@@ -172,7 +172,8 @@ final class GrowingCounter {
         int change = changeSince[read];
         boolean equal = change != Dependencies.NONE && gap(before) == gap(read);
         return Verdict.invalid(
-                deps.operation(read).text() + ", after " + deps.operation(before).text()
+                deps.operation(read).text() + ", after "
+                        + deps.operation(before).text()
                         + (equal ? " and " + deps.operation(change).text() : "")
                         + ": the counter only grows.",
                 Witness.evidence(
@@ -197,7 +198,8 @@ final class GrowingCounter {
             if (from > firstGap[now]) {
                 firstGap[now] = from;
                 since[now] = since[earlier];
-                changeSince[now] = isJudgedRead(earlier) && !isJudgedRead(now) ? now : changeSince[earlier];
+                changeSince[now] =
+                        isJudgedRead(earlier) && !isJudgedRead(now) ? now : changeSince[earlier];
             }
         }
     }
@@ -278,7 +280,8 @@ final class GrowingCounter {
         named.add(read);
         return Verdict.invalid(
                 deps.operation(read).text() + ", but " + why + ".",
-                Witness.evidence(deps, named.stream().mapToInt(Integer::intValue).toArray()));
+                Witness.evidence(
+                        deps, named.stream().mapToInt(Integer::intValue).toArray()));
     }
 
     /** Whether all gaps could be filled. If not, there may still be a serialization. Call {@link #refuted} first. */

@@ -27,6 +27,7 @@ public final class InterleavingSearch {
     private final OpenEdges openEdges;
     /** By change, how many reads that returned its value are not placed yet. */
     private final int[] waitingReaders;
+
     private final int[] initialReaders;
     private final int[] lastChange;
 
@@ -35,6 +36,7 @@ public final class InterleavingSearch {
 
     /** By chain (the operations of one connection), how many are placed. */
     private final int[] placedCount;
+
     private final IntList path = new IntList();
     private final IntList overwritten = new IntList();
     private final Set<State> deadEnds = new LinkedHashSet<>();
@@ -114,7 +116,9 @@ public final class InterleavingSearch {
                 place(head(chain));
                 next = Dependencies.NONE;
             } else {
-                if (!known && (long) deadEnds.size() * (placedCount.length + lastChange.length) < MAX_REMEMBERED) {
+                if (!known
+                        && (long) deadEnds.size() * (placedCount.length + lastChange.length)
+                                < MAX_REMEMBERED) {
                     deadEnds.add(state());
                 }
                 if (lengths.size() == 0) {
@@ -140,7 +144,9 @@ public final class InterleavingSearch {
 
     private int head(int chain) {
         int[] members = deps.chains()[chain];
-        return placedCount[chain] < members.length ? members[placedCount[chain]] : Dependencies.NONE;
+        return placedCount[chain] < members.length
+                ? members[placedCount[chain]]
+                : Dependencies.NONE;
     }
 
     private void placeAllThatFit() {
@@ -165,7 +171,8 @@ public final class InterleavingSearch {
     }
 
     private boolean fits(int operation) {
-        return !hasKnownSource(operation) || lastChange[deps.object(operation)] == deps.source(operation);
+        return !hasKnownSource(operation)
+                || lastChange[deps.object(operation)] == deps.source(operation);
     }
 
     /** The next chain to try, by the time at which its next change was invoked. */

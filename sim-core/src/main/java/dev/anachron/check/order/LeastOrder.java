@@ -24,8 +24,12 @@ final class LeastOrder {
         }
         BitSet ownChanges = new BitSet();
         Operation last = object.operation(reads[reads.length - 1]);
-        for (int index = 0; guarantee == Guarantee.READ_YOUR_WRITES && index < object.size(); index++) {
-            ownChanges.set(index, object.isChange(index) && object.operation(index).precedesInSession(last));
+        for (int index = 0;
+                guarantee == Guarantee.READ_YOUR_WRITES && index < object.size();
+                index++) {
+            ownChanges.set(
+                    index,
+                    object.isChange(index) && object.operation(index).precedesInSession(last));
         }
         addOwnChanges(order, ownChanges, reads);
         addWrites(order, ownChanges);
@@ -37,7 +41,8 @@ final class LeastOrder {
     private static void addOwnChanges(Order order, BitSet ownChanges, int[] reads) {
         ClientOrder clients = order.dependencies().clientOrder();
         int client = clients.client(reads[0]);
-        clients.link(client, order.ownEdges(), _ -> 0, ownChanges::get, Serialization.setOf(reads)::get);
+        clients.link(
+                client, order.ownEdges(), _ -> 0, ownChanges::get, Serialization.setOf(reads)::get);
         // In another order, an earlier change could hide a later one.
         if (!order.dependencies().growsOnly(0)) {
             clients.link(client, order.ownEdges(), _ -> 0, ownChanges::get, ownChanges::get);
@@ -47,8 +52,9 @@ final class LeastOrder {
     /** Of two values that a client wrote, the later one is newer. */
     private static void addWrites(Order order, BitSet ownChanges) {
         Dependencies deps = order.dependencies();
-        IntPredicate writes = index ->
-                !ownChanges.get(index) && deps.operation(index).ok() && Effect.of(deps.operation(index)) != null;
+        IntPredicate writes = index -> !ownChanges.get(index)
+                && deps.operation(index).ok()
+                && Effect.of(deps.operation(index)) != null;
         for (int client = 0; client < deps.clientOrder().clients(); client++) {
             deps.clientOrder().link(client, order.ownEdges(), _ -> 0, writes, writes);
         }
@@ -62,14 +68,17 @@ final class LeastOrder {
         Dependencies deps = order.dependencies();
         int firstAnswered = reads[0];
         for (int read : reads) {
-            if (deps.operation(read).returnedNanos() < deps.operation(firstAnswered).returnedNanos()) {
+            if (deps.operation(read).returnedNanos()
+                    < deps.operation(firstAnswered).returnedNanos()) {
                 firstAnswered = read;
             }
         }
         Map<Command, Integer> lastEqual = new LinkedHashMap<>();
         Map<Command, Integer> lastLater = new LinkedHashMap<>();
         for (int index = 0; index < deps.size(); index++) {
-            if (deps.isChange(index) && !ownChanges.get(index) && Effect.of(deps.operation(index)) == null) {
+            if (deps.isChange(index)
+                    && !ownChanges.get(index)
+                    && Effect.of(deps.operation(index)) == null) {
                 Integer before = (LaterChanges.isLater(deps, index, firstAnswered)
                                 ? lastLater
                                 : lastEqual)

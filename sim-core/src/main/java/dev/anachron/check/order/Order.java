@@ -20,6 +20,7 @@ public final class Order {
     private final Dependencies deps;
     /** By operation, whether it belongs to this order. */
     private final boolean[] within;
+
     private final int[] previous;
     private final int[] next;
     private boolean sessions;

@@ -58,7 +58,8 @@ final class PossibleSums {
                     later[deps.object(change)] += Operations.delta(deps.operation(change));
                 }
                 long possible = totals[object] - (precedesOwnAdditions(index) ? later[object] : 0);
-                boolean judged = goal.judges(index) && deps.operation(index).ok() && totals[object] >= 0;
+                boolean judged =
+                        goal.judges(index) && deps.operation(index).ok() && totals[object] >= 0;
                 if (judged
                         && Operations.sum(deps.operation(index)) > possible
                         && (first < 0 || index < first)) {

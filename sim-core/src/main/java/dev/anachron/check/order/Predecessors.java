@@ -134,7 +134,9 @@ final class Predecessors {
                 current = throughRead[current];
             } else {
                 // many changes of one counter or set in the store's order are one step
-                while (next != seen && included(current, next) && included(next, reachedFrom[next])) {
+                while (next != seen
+                        && included(current, next)
+                        && included(next, reachedFrom[next])) {
                     next = reachedFrom[next];
                 }
             }

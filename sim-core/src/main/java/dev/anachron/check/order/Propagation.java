@@ -83,7 +83,8 @@ public final class Propagation {
         this.deps = deps;
         Writers writers = deps.writers();
         this.ambiguous = ambiguous;
-        this.answers = ambiguous == null ? deps.shared(Answers.CERTAIN) : new Answers(deps, ambiguous);
+        this.answers =
+                ambiguous == null ? deps.shared(Answers.CERTAIN) : new Answers(deps, ambiguous);
         this.predecessors = new Predecessors(deps, rule, answers);
         this.slots = new int[deps.size()];
         this.due = new Due[writers.slots() + deps.size()];
@@ -115,7 +116,9 @@ public final class Propagation {
         Propagation certain = new Propagation(deps, rule, null, budget);
         Verdict verdict = certain.firstLackingRead();
         verdict = verdict == null ? certain.findCycle(demanded) : verdict;
-        if (verdict == null && !deps.knowledge().byStore() && deps.knowledge().ofSources() != null) {
+        if (verdict == null
+                && !deps.knowledge().byStore()
+                && deps.knowledge().ofSources() != null) {
             Dependencies whole = deps.whole();
             verdict = new Propagation(whole, rule, new AmbiguousAnswers(whole, rule), budget)
                     .firstLackingRead();
@@ -272,7 +275,8 @@ public final class Propagation {
         while (from < edgeChanges.size() && !tooLong()) {
             int client = deps.clientOrder().client(edgeReads.get(from));
             int until = from;
-            while (until < edgeChanges.size() && deps.clientOrder().client(edgeReads.get(until)) == client) {
+            while (until < edgeChanges.size()
+                    && deps.clientOrder().client(edgeReads.get(until)) == client) {
                 until++;
             }
             Order order = withReadEdges(demanded, from, until);
@@ -292,7 +296,10 @@ public final class Propagation {
     private Order withReadEdges(Order demanded, int from, int until) {
         Order order = demanded.copy();
         for (int at = from; at < until; at++) {
-            order.add(edgeChanges.get(at).change(), deps.source(edgeReads.get(at)), edgeReads.get(at));
+            order.add(
+                    edgeChanges.get(at).change(),
+                    deps.source(edgeReads.get(at)),
+                    edgeReads.get(at));
         }
         return order;
     }
@@ -300,7 +307,9 @@ public final class Propagation {
     private Verdict witness(Order order, int firstEdge, int from, int until) {
         return Witness.circular(order, edge -> {
             int at = from + edge - firstEdge;
-            return at >= from && at < until ? pathToRead(edgeChanges.get(at), edgeReads.get(at)) : List.of();
+            return at >= from && at < until
+                    ? pathToRead(edgeChanges.get(at), edgeReads.get(at))
+                    : List.of();
         });
     }
 }

@@ -87,12 +87,13 @@ public final class ReadsOfGrowingObjects {
             if (!deps.shows(read) || !deps.inOrder(deps.object(read))) {
                 continue;
             }
-            List<Integer> known = longest.computeIfAbsent(deps.object(read), _ -> new ArrayList<>());
+            List<Integer> known =
+                    longest.computeIfAbsent(deps.object(read), _ -> new ArrayList<>());
             if (step >= 0) {
                 known.forEach(before -> addedAtTheEnd(before, read));
             } else {
-                known.removeIf(before ->
-                        deps.clientOrder().precedes(before, read) || deps.showsPrefix(before, read));
+                known.removeIf(before -> deps.clientOrder().precedes(before, read)
+                        || deps.showsPrefix(before, read));
                 if (known.stream().noneMatch(other -> deps.showsPrefix(read, other))) {
                     known.add(read);
                 }

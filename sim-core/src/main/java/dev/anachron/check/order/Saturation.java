@@ -71,7 +71,9 @@ public final class Saturation {
         this.reads = reads;
         this.bothWays = bothWays;
         this.lastRead = new int[writers.slots() > MAX_PLAIN_SLOTS ? deps.size() : 0];
-        for (int client = 0; lastRead.length > 0 && client < deps.clientOrder().clients(); client++) {
+        for (int client = 0;
+                lastRead.length > 0 && client < deps.clientOrder().clients();
+                client++) {
             findLastReads(client);
         }
     }

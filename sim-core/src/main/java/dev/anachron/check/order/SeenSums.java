@@ -62,7 +62,8 @@ final class SeenSums {
             int[] members = deps.chains()[chain];
             prefixSums[chain] = new long[members.length + 1];
             for (int i = 0; i < members.length; i++) {
-                prefixSums[chain][i + 1] = prefixSums[chain][i] + Operations.delta(deps.operation(members[i]));
+                prefixSums[chain][i + 1] =
+                        prefixSums[chain][i] + Operations.delta(deps.operation(members[i]));
             }
         }
     }

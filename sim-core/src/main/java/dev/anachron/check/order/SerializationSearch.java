@@ -139,7 +139,8 @@ final class SerializationSearch {
             }
         }
         for (int object = 0; object < contents.length; object++) {
-            boolean set = !isRegister[object] && !others.get(object) && goal.growth() == Growth.NONE;
+            boolean set =
+                    !isRegister[object] && !others.get(object) && goal.growth() == Growth.NONE;
             contents[object] = set ? new SetContents(goal, work) : values;
         }
     }
@@ -185,8 +186,8 @@ final class SerializationSearch {
             }
             boolean known = deadEnds.contains(new State(hash, placed, held));
             work.spend(known ? stateSize() : 0);
-            Choice next =
-                    new Choice(path.size(), known || hopeless() ? new int[0] : nextChanges(), known);
+            Choice next = new Choice(
+                    path.size(), known || hopeless() ? new int[0] : nextChanges(), known);
             choices.add(next);
             while (next.tried == next.changes.length) {
                 backtrack(next);

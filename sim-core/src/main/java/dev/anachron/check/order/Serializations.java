@@ -67,8 +67,9 @@ final class Serializations {
         } else if (counter != null && goal.order().dependencies().size() > MAX_COUNTER_SIZE) {
             return OPEN;
         }
-        UniqueItems sets =
-                counter == null && !itemsBudget.exhausted() ? UniqueItems.of(goal, itemsBudget) : null;
+        UniqueItems sets = counter == null && !itemsBudget.exhausted()
+                ? UniqueItems.of(goal, itemsBudget)
+                : null;
         refuted = sets == null ? null : sets.refuted();
         if (refuted != null) {
             return refuted;

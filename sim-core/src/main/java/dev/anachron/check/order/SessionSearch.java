@@ -35,8 +35,8 @@ public final class SessionSearch {
             Verdict.valid("For every read, some allowed changes give its answer.");
 
     /** Whether each session has a view in the order of all writers. Two guarantees share this search. */
-    private static final Dependencies.Derivation<Verdict> BY_WRITERS =
-            deps -> new Serializations(AmbiguousReads.STEPS).all(Serialization.ofWrites(deps.whole()));
+    private static final Dependencies.Derivation<Verdict> BY_WRITERS = deps ->
+            new Serializations(AmbiguousReads.STEPS).all(Serialization.ofWrites(deps.whole()));
 
     private final Guarantee guarantee;
     private long operationsLeft = MAX_OPERATIONS;
@@ -78,8 +78,9 @@ public final class SessionSearch {
 
     private Verdict judge(History history, List<Evidence> unexplained) {
         for (History object : history.byKey().values()) {
-            Verdict broken =
-                    provenBySums(object, guarantee) ? null : judgeObject(Dependencies.whole(object));
+            Verdict broken = provenBySums(object, guarantee)
+                    ? null
+                    : judgeObject(Dependencies.whole(object));
             if (broken != null) {
                 return broken;
             }
@@ -173,7 +174,8 @@ public final class SessionSearch {
     }
 
     /** Overlapping reads need not include each other, so only a sequence of reads can show a breach. Each read is tried in one of these. */
-    private @Nullable Verdict judgeSequences(Dependencies object, int[] reads, Serializations search) {
+    private @Nullable Verdict judgeSequences(
+            Dependencies object, int[] reads, Serializations search) {
         BitSet tried = new BitSet();
         for (int start = 0; start < reads.length && operationsLeft >= 0; start++) {
             if (tried.get(start)) {
@@ -191,7 +193,8 @@ public final class SessionSearch {
                     tried.set(at);
                 }
             }
-            Verdict broken = judgeReads(object, sequence.stream().mapToInt(i -> i).toArray(), search);
+            Verdict broken =
+                    judgeReads(object, sequence.stream().mapToInt(i -> i).toArray(), search);
             if (broken != null) {
                 return broken;
             }

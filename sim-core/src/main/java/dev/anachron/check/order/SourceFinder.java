@@ -172,7 +172,9 @@ final class SourceFinder {
                 continue;
             }
             Integer before = latest.get(object.get(current));
-            if (step.answer() && knownFrom(current) >= 0 && (before == null || replaces(current, before))) {
+            if (step.answer()
+                    && knownFrom(current) >= 0
+                    && (before == null || replaces(current, before))) {
                 latest.put(object.get(current), current);
             } else if (!step.answer() && step.operation().isRead() && before != null) {
                 source[current] = seenAfter(knownFrom(before), current);

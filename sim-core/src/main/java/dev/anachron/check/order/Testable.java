@@ -64,11 +64,12 @@ public final class Testable {
             int object = deps.object(i);
             if (deps.shows(i)) {
                 nonEmptyReads[object] += deps.found(i) ? 1 : 0;
-                incomplete[object] |=
-                        deps.found(i) && (deps.inOrder(object) || deps.shown(i).length < changes[object]);
+                incomplete[object] |= deps.found(i)
+                        && (deps.inOrder(object) || deps.shown(i).length < changes[object]);
             }
             boolean ofOneClient = deps.shows(i) && changedTwice[object];
-            boolean ofSeveral = nonEmptyReads[object] > 1 && changes[object] > 1 && incomplete[object];
+            boolean ofSeveral =
+                    nonEmptyReads[object] > 1 && changes[object] > 1 && incomplete[object];
             if (ofOneClient || ofSeveral) {
                 return true;
             }

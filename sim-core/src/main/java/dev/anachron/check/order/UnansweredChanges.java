@@ -58,7 +58,8 @@ final class UnansweredChanges {
             if (operation.ok() && !operation.version().equals(Version.NONE)) {
                 answered.computeIfAbsent(operation.version(), _ -> new ArrayList<>())
                         .add(operation);
-                observedValues.add(operation.isRead() ? operation.value() : Effect.expected(operation));
+                observedValues.add(
+                        operation.isRead() ? operation.value() : Effect.expected(operation));
             } else if (!operation.ok() && operation.mayChange()) {
                 unplaced.computeIfAbsent(Effect.of(operation), _ -> new ArrayList<>())
                         .add(operation);
@@ -70,14 +71,17 @@ final class UnansweredChanges {
         answered.forEach((version, atVersion) -> {
             Operation change =
                     atVersion.stream().filter(Operation::mayChange).findFirst().orElse(null);
-            Operation read = atVersion.stream().filter(Operation::isRead).findFirst().orElse(null);
+            Operation read =
+                    atVersion.stream().filter(Operation::isRead).findFirst().orElse(null);
             if (change != null) {
                 execute(change, version);
             } else if (read != null) {
                 placeChangeTo(read.value(), version);
             } else {
                 Map.Entry<Version, List<Operation>> next = answered.higherEntry(version);
-                placeChangeTo(valueThatRefuses(atVersion, next == null ? List.of() : next.getValue()), version);
+                placeChangeTo(
+                        valueThatRefuses(atVersion, next == null ? List.of() : next.getValue()),
+                        version);
             }
             last = version;
         });
@@ -86,7 +90,8 @@ final class UnansweredChanges {
     /** Executes a change, after the unanswered ones that its condition needs. */
     private void execute(Operation change, Version version) {
         if (!change.command().matches(held)) {
-            placeChangeTo(Effect.expected(change), new Version(version.epoch(), version.position() - 1));
+            placeChangeTo(
+                    Effect.expected(change), new Version(version.epoch(), version.position() - 1));
         }
         held = change.command().appliedTo(held);
     }

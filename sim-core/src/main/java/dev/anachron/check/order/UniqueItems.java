@@ -138,10 +138,14 @@ final class UniqueItems {
         }
         WorkBudget proofBudget = new WorkBudget(WORK);
         int[] provingPlaces = minimalSubset(
-                reads.length, proofBudget, kept -> hasCycle(selected(reads, kept), items, proofBudget));
+                reads.length,
+                proofBudget,
+                kept -> hasCycle(selected(reads, kept), items, proofBudget));
         int[] proving = selected(reads, provingPlaces);
         int[] provingItems = minimalSubset(
-                items.size(), proofBudget, kept -> hasCycle(proving, selected(items, kept), proofBudget));
+                items.size(),
+                proofBudget,
+                kept -> hasCycle(proving, selected(items, kept), proofBudget));
         if (proofBudget.exhausted()) {
             return Verdict.invalid(
                     "No order of the changes explains the answers.",

@@ -86,7 +86,10 @@ final class ValueContents implements Contents {
         Operation next = deps.operation(i);
         if (goal.judges(i)) {
             return SingleCopy.step(
-                    deps.kind(deps.object(i)), before, next.command(), next.ok() ? next.value() : null);
+                    deps.kind(deps.object(i)),
+                    before,
+                    next.command(),
+                    next.ok() ? next.value() : null);
         }
         Command command = next.command();
         if (!command.conditional()) {

@@ -142,7 +142,8 @@ public final class Views {
         int[] binding = Reads.binding(deps, client);
         boolean choice = clients.isOpen(client) && binding.length > 0;
         ReadsOfGrowingObjects.around(order, clients.select(client, deps::shows));
-        Saturation.Outcome outcome = new Saturation(order, binding, choice).run(MAX_ROUNDS, MAX_EDGES);
+        Saturation.Outcome outcome =
+                new Saturation(order, binding, choice).run(MAX_ROUNDS, MAX_EDGES);
         if (outcome == Saturation.Outcome.CIRCULAR) {
             return Witness.circular(order);
         } else if (!choice) {
@@ -320,7 +321,8 @@ public final class Views {
         Map<Integer, Integer> byObject = new LinkedHashMap<>();
         lastRead = new int[session.length];
         for (int at = 0; at < session.length; at++) {
-            Integer last = deps.binds(session[at]) ? byObject.put(deps.object(session[at]), at) : null;
+            Integer last =
+                    deps.binds(session[at]) ? byObject.put(deps.object(session[at]), at) : null;
             lastRead[at] = last == null ? Dependencies.NONE : last;
             past = learnt(past, deps.source(session[at]));
             past = deps.isChange(session[at]) ? withPast(past, session[at]) : past;
@@ -375,8 +377,8 @@ public final class Views {
         work += writers.end(object) - writers.begin(object);
         for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
             int chain = writers.chain(slot);
-            int last =
-                    lastInPast(at, slot, chain == sourceChain ? deps.place(source) : settled[chain]);
+            int last = lastInPast(
+                    at, slot, chain == sourceChain ? deps.place(source) : settled[chain]);
             if (last < 0 || wasOverwritten(last, lastRead[at])) {
                 continue;
             }

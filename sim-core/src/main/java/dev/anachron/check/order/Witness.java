@@ -63,12 +63,13 @@ public final class Witness {
         for (int ground : grounds) {
             witness.named.add(ground);
         }
-        return witness.verdict(paths.stream().map(witness::describe).collect(Collectors.joining("; "))
-                + ": the answer lacks "
-                + paths.stream()
-                        .map(path -> witness.brief(path.getFirst().from()))
-                        .collect(Collectors.joining(" or "))
-                + ".");
+        return witness.verdict(
+                paths.stream().map(witness::describe).collect(Collectors.joining("; "))
+                        + ": the answer lacks "
+                        + paths.stream()
+                                .map(path -> witness.brief(path.getFirst().from()))
+                                .collect(Collectors.joining(" or "))
+                        + ".");
     }
 
     private Verdict cycle(List<PathStep> cycle) {

@@ -24,7 +24,9 @@ final class Additions {
             reads.add(new ArrayList<>());
         }
         for (int i = 0; i < deps.size(); i++) {
-            if (deps.operation(i).isRead() && deps.growsOnly(deps.object(i)) && size(value(deps, i)) > 0) {
+            if (deps.operation(i).isRead()
+                    && deps.growsOnly(deps.object(i))
+                    && size(value(deps, i)) > 0) {
                 reads.get(deps.object(i)).add(i);
             }
         }

@@ -36,7 +36,8 @@ public final class ConsistentPrefix extends OrderChecker {
 
     @Override
     public Verdict settled(Dependencies deps, Verdict first) {
-        return AmbiguousReads.settle(deps, first, deps.knowledge().ofReads(), Serialization::ofPrefix);
+        return AmbiguousReads.settle(
+                deps, first, deps.knowledge().ofReads(), Serialization::ofPrefix);
     }
 
     @Override

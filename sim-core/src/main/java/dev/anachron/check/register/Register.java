@@ -78,7 +78,8 @@ final class Register {
         }
     }
 
-    private Register(List<Operation> reads, List<Operation> writes, Map<Value, Operation> failedWrites) {
+    private Register(
+            List<Operation> reads, List<Operation> writes, Map<Value, Operation> failedWrites) {
         this.reads = reads;
         this.failedWrites = failedWrites;
         this.firstWritten = writes.isEmpty() ? null : value(writes.getFirst());

@@ -104,7 +104,8 @@ public final class Sequential extends OrderChecker {
         Order order = Order.causal(deps);
         int[] sorted = order.sorted();
         String reason = "It follows from linearizable, which holds.";
-        return sorted != null && !Testable.byPast(deps, Reads.telling(deps), Clocks.of(order, sorted))
+        return sorted != null
+                        && !Testable.byPast(deps, Reads.telling(deps), Clocks.of(order, sorted))
                 ? Verdict.untested(reason)
                 : Verdict.valid(reason);
     }

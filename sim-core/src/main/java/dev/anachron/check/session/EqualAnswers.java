@@ -73,7 +73,8 @@ final class EqualAnswers {
     /** Whether the additions that a read missed total zero, so that a new enough version has the same sum. */
     private boolean cancelOut(Operation read, Version seen, Operation known) {
         Map.Entry<Version, Long> sumAtRead = sums.floorEntry(seen);
-        NavigableMap<Version, Operation> sameSum = additions.get(sumAtRead == null ? 0 : sumAtRead.getValue());
+        NavigableMap<Version, Operation> sameSum =
+                additions.get(sumAtRead == null ? 0 : sumAtRead.getValue());
         Map.Entry<Version, Operation> next =
                 sameSum == null ? null : sameSum.ceilingEntry(order.seen(known));
         return next != null && !read.precedes(next.getValue()) && !read.value().equals(Value.NIL);

@@ -116,7 +116,8 @@ final class LostAppends {
         return Verdict.invalid(
                 deps.operation(read).text() + " lacks a part of what its client had "
                         + (ofOwnChanges ? "appended" : "read") + " by "
-                        + deps.history().words().moment(deps.operation(since).returnedNanos()) + ".",
+                        + deps.history().words().moment(deps.operation(since).returnedNanos())
+                        + ".",
                 Witness.evidence(deps, named));
     }
 }

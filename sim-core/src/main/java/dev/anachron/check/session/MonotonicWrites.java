@@ -57,7 +57,8 @@ public final class MonotonicWrites extends OrderChecker {
         if (!HiddenBreaches.possible(deps)) {
             return inEachRead(deps, first, deps.knowledge().ofReads());
         }
-        Verdict sufficient = AmbiguousReads.settle(deps, first, doubt, Serialization::ofWritesAndReads);
+        Verdict sufficient =
+                AmbiguousReads.settle(deps, first, doubt, Serialization::ofWritesAndReads);
         if (sufficient.status() == Status.VALID) {
             return sufficient;
         }

@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 public final class Occasions {
     private static final List<String> MODELS_NEEDING_REREAD =
             List.of("sequential", "causal", "causal-convergence", "pram");
-    private static final List<String> MODELS_NEEDING_TWO_CHANGES = List.of("monotonic-writes", "consistent-prefix");
+    private static final List<String> MODELS_NEEDING_TWO_CHANGES =
+            List.of("monotonic-writes", "consistent-prefix");
     private static final List<String> MODELS_NEEDING_READ_AND_WRITE =
             List.of("read-your-writes", "writes-follow-reads");
 
@@ -26,10 +27,11 @@ public final class Occasions {
             run -> run.byClient().values().stream().anyMatch(Occasions::readsAndWrites);
 
     /** Whether all operations are reads and writes that the store has ordered. */
-    private static final Dossier.Question<Boolean> HAS_ONLY_READS_AND_WRITES = run -> Dependencies.isByStore(run)
-            && run.history().operations().stream()
-                    .allMatch(operation -> operation.command() instanceof Command.Read
-                            || operation.command() instanceof Command.Write);
+    private static final Dossier.Question<Boolean> HAS_ONLY_READS_AND_WRITES =
+            run -> Dependencies.isByStore(run)
+                    && run.history().operations().stream()
+                            .allMatch(operation -> operation.command() instanceof Command.Read
+                                    || operation.command() instanceof Command.Write);
 
     private Occasions() {}
 
@@ -69,7 +71,8 @@ public final class Occasions {
                 operation -> operation.ok() && operation.command().answers();
         Predicate<Operation> change =
                 operation -> operation.ok() && !operation.command().readsOnly();
-        Predicate<Operation> readOfValue = read.and(operation -> !operation.value().equals(Value.NIL));
+        Predicate<Operation> readOfValue =
+                read.and(operation -> !operation.value().equals(Value.NIL));
         return switch (model) {
             case "read-your-writes" -> Sessions.follows(history, change, read, true);
             case "monotonic-reads" -> Sessions.follows(history, readOfValue, read, true);

@@ -83,7 +83,8 @@ final class OlderAnswers {
                 SessionStep.byClient(object.reads().toList()).values()) {
             Sight sight = new Sight();
             for (SessionStep step : session) {
-                Operation known = step.answer() ? null : answers.readWithNewerAnswer(sight, step.operation());
+                Operation known =
+                        step.answer() ? null : answers.readWithNewerAnswer(sight, step.operation());
                 if (known != null) {
                     found.add(new BackwardRead(known, step.operation()));
                 } else if (step.answer()) {

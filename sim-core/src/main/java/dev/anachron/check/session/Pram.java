@@ -45,6 +45,8 @@ public final class Pram extends OrderChecker {
 
     private static Verdict kept(Dependencies deps) {
         return Reads.allFit(
-                deps, reads -> Testable.bySession(deps, reads), "each fit the order of every client.");
+                deps,
+                reads -> Testable.bySession(deps, reads),
+                "each fit the order of every client.");
     }
 }

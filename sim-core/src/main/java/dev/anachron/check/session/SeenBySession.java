@@ -110,7 +110,9 @@ final class SeenBySession {
         return Reads.kept(
                 deps.knowledge().ofReads(),
                 tested,
-                tested ? "None of " + Reads.count(Reads.telling(deps)) + " violated it." : untested);
+                tested
+                        ? "None of " + Reads.count(Reads.telling(deps)) + " violated it."
+                        : untested);
     }
 
     private @Nullable Verdict broken(List<SessionStep> session, boolean ofOwnChanges) {

@@ -49,7 +49,9 @@ public final class WritesFollowReads extends OrderChecker {
                 for (int step : deps.clientOrder().steps(client)) {
                     if (step < 0) {
                         found |= !deps.isChange(~step) && deps.found(~step);
-                    } else if (found && deps.isChange(step) && deps.operation(step).ok()) {
+                    } else if (found
+                            && deps.isChange(step)
+                            && deps.operation(step).ok()) {
                         return true;
                     }
                 }

@@ -94,7 +94,9 @@ final class ExecutionOrder {
                 mustBeShown = appended.add(call.id());
             }
             all.add(new Execution(
-                    mustBeShown ? commit : new Commit(commit.entry(), SimTime.NEVER, commit.command()),
+                    mustBeShown
+                            ? commit
+                            : new Commit(commit.entry(), SimTime.NEVER, commit.command()),
                     call,
                     commit.atNanos(),
                     all.size()));
@@ -148,7 +150,8 @@ final class ExecutionOrder {
         private static @Nullable Operation latest(
                 Map<Command, List<Operation>> calls, Commit commit) {
             List<Operation> equal = calls.getOrDefault(commit.command(), List.of());
-            int begunCount = firstIndex(equal, operation -> operation.invokedNanos() > commit.atNanos());
+            int begunCount =
+                    firstIndex(equal, operation -> operation.invokedNanos() > commit.atNanos());
             return begunCount == 0 ? null : equal.get(begunCount - 1);
         }
     }

@@ -79,7 +79,8 @@ final class LeaderlessCommits extends CommitTimes {
                 if (command != null) {
                     commitsByCommand
                             .computeIfAbsent(
-                                    List.of(acknowledged.version(), command), _ -> new ArrayList<>(1))
+                                    List.of(acknowledged.version(), command),
+                                    _ -> new ArrayList<>(1))
                             .add(new Commit(acknowledged.version(), noted.atNanos(), command));
                 }
             }

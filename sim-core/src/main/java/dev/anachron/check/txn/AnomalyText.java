@@ -179,7 +179,8 @@ final class AnomalyText {
     }
 
     private String order(VersionOrderProblem problem, int earlier, int later) {
-        return txns.text(problem.write(earlier)) + " came before " + txns.text(problem.write(later));
+        return txns.text(problem.write(earlier)) + " came before "
+                + txns.text(problem.write(later));
     }
 
     private String inWords(Cycle cycle, Map<Integer, String> names) {
@@ -323,7 +324,8 @@ final class AnomalyText {
     private String partialRead(Step seen, Step missed, Map<Integer, String> names) {
         return clause(seen, names)
                 + (seen.key() == missed.key()
-                        ? " in one read of " + txns.keyName(seen.key()) + " and missed it in another"
+                        ? " in one read of " + txns.keyName(seen.key())
+                                + " and missed it in another"
                         : " but missed its " + write(missed.to(), missed.key(), true));
     }
 

@@ -162,8 +162,8 @@ final class Attempts {
                 .filter(write -> write.version == computed.version - 1)
                 .toList();
         Value initialValue = initialValues.get(key);
-        boolean initially =
-                value.equals(initialValue) || (Value.NIL.equals(initialValue) && value.equals(Value.of(0)));
+        boolean initially = value.equals(initialValue)
+                || (Value.NIL.equals(initialValue) && value.equals(Value.of(0)));
         boolean hasOneSource = initialValue != null
                 && writes.size() + (initially ? 1 : 0) == 1
                 && byValue.getOrDefault(new Written(key, false, Write.UNKNOWN), List.of()).stream()

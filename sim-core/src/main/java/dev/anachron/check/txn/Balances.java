@@ -57,7 +57,8 @@ public final class Balances {
         this.sums = IntStream.range(0, txns.size()).mapToObj(this::sum).toArray(BigInteger[]::new);
         this.mostAccounts = IntStream.of(accountsRead).max().orElse(0);
         this.compared = IntStream.range(0, txns.size())
-                .filter(i -> accountsRead[i] > 0 && (readsAskForAll || accountsRead[i] == mostAccounts))
+                .filter(i ->
+                        accountsRead[i] > 0 && (readsAskForAll || accountsRead[i] == mostAccounts))
                 .toArray();
     }
 
@@ -84,7 +85,8 @@ public final class Balances {
         int first = firstRead(read -> accountsRead[read] == mostAccounts);
         BigInteger usual = usualTotal(sums[first]);
         if (!usual.equals(sums[first])) {
-            int other = firstRead(read -> accountsRead[read] == mostAccounts && sums[read].equals(usual));
+            int other = firstRead(
+                    read -> accountsRead[read] == mostAccounts && sums[read].equals(usual));
             return Verdict.invalid(
                     "The total is wrong: " + sums[first]
                             + " in the first read of all accounts, but "
@@ -99,7 +101,8 @@ public final class Balances {
         return Verdict.invalid(
                 "The total is wrong: " + usual + " in the first read of all accounts, and "
                         + sums[wrong] + (wrong < first ? " in an earlier one" : " in a later one")
-                        + missingAccounts(wrong) + "; " + countDiffering(usual) + " of " + compared.length
+                        + missingAccounts(wrong) + "; " + countDiffering(usual) + " of "
+                        + compared.length
                         + " reads differ from the first.",
                 List.of(evidence(first), evidence(wrong)));
     }
@@ -113,7 +116,8 @@ public final class Balances {
             return Verdict.validFor(compared.length, "read", "showed " + total + " in all.");
         }
         return Verdict.invalid(
-                "The total is wrong: " + sums[wrong] + " in a read of all accounts" + missingAccounts(wrong)
+                "The total is wrong: " + sums[wrong] + " in a read of all accounts"
+                        + missingAccounts(wrong)
                         + ", but " + number + " accounts began with " + each + " each; "
                         + countDiffering(total) + " of " + compared.length + " reads are wrong.",
                 List.of(evidence(wrong)));
@@ -130,7 +134,8 @@ public final class Balances {
                             .orElse(NONE);
             if (overdrawn != NONE) {
                 return Verdict.invalid(
-                        "Account " + account(overdrawn) + " held " + txns.valueText(overdrawn) + ".",
+                        "Account " + account(overdrawn) + " held " + txns.valueText(overdrawn)
+                                + ".",
                         List.of(evidence(i)));
             }
         }

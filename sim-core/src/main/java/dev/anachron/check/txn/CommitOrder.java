@@ -31,7 +31,8 @@ final class CommitOrder {
     private final Graph graph;
     private final Components components;
 
-    CommitOrder(Transactions txns, Writers writers, Versions versions, Reads reads, Isolation level) {
+    CommitOrder(
+            Transactions txns, Writers writers, Versions versions, Reads reads, Isolation level) {
         this.txns = txns;
         this.writers = writers;
         this.versions = versions;
@@ -170,7 +171,9 @@ final class CommitOrder {
             }
         }
         all.set(seen);
-        for (int onPath = readerOfSeen; before[onPath] >= 0 && onPath != seen; onPath = before[onPath]) {
+        for (int onPath = readerOfSeen;
+                before[onPath] >= 0 && onPath != seen;
+                onPath = before[onPath]) {
             all.set(onPath);
         }
     }

@@ -100,9 +100,9 @@ record Contradiction(
     private @Nullable Cycle forbidden(VersionOrderProblem problem, List<int[]> some) {
         List<int[]> edges = some.stream()
                 .filter(edge -> edge[0] != edge[1] && Edge.of(edge[2]) != Edge.TIME)
-                .map(edge ->
-                        new int[] {problem.transaction(edge[0]), problem.transaction(edge[1]), edge[2]
-                        })
+                .map(edge -> new int[] {
+                    problem.transaction(edge[0]), problem.transaction(edge[1]), edge[2]
+                })
                 .toList();
         Graph graph = new Graph(
                 on,

@@ -24,10 +24,12 @@ final class Graph {
     private final int size;
     /** By transaction, where its stored edges begin in {@link #to} and {@link #label}. */
     private final int[] firstEdge;
+
     private final int[] to;
     private final int[] label;
     /** By transaction, the range of the transactions that directly follow it in real time. */
     private final int[] timeBegin;
+
     private final int[] timeEnd;
 
     Graph(Transactions txns, boolean[] committed, Edges edges) {

@@ -87,8 +87,9 @@ public final class IsolationJudge {
         map.levels().stream()
                 .map(Level::name)
                 .filter(name -> levels.isEmpty() || levels.contains(name))
-                .forEach(name ->
-                        asked.put(name, unknownWithoutTimes(name, txns, Objects.requireNonNull(all.get(name)))));
+                .forEach(name -> asked.put(
+                        name,
+                        unknownWithoutTimes(name, txns, Objects.requireNonNull(all.get(name)))));
         return asked;
     }
 
@@ -127,7 +128,9 @@ public final class IsolationJudge {
 
     /** Without times, a level that demands the order of real time can be violated, but not be shown to hold. */
     private static Verdict unknownWithoutTimes(String level, Transactions txns, Verdict verdict) {
-        return txns.timed() || levelNamed(level).time() != Time.REAL || verdict.status() != Status.VALID
+        return txns.timed()
+                        || levelNamed(level).time() != Time.REAL
+                        || verdict.status() != Status.VALID
                 ? verdict
                 : Verdict.unknown("The history does not say which transactions returned before"
                         + " others were called.");
@@ -184,7 +187,9 @@ public final class IsolationJudge {
                 map.implied(level.name())
                         .forEach(weaker -> verdicts.computeIfPresent(
                                 weaker,
-                                (_, ownVerdict) -> ownVerdict.status() == Status.UNKNOWN ? verdict : ownVerdict));
+                                (_, ownVerdict) -> ownVerdict.status() == Status.UNKNOWN
+                                        ? verdict
+                                        : ownVerdict));
             }
         }
         return verdicts;
@@ -279,7 +284,8 @@ public final class IsolationJudge {
                             + " steps; --budget gives it more.")
                     : shortest(level, cycle, Objects.requireNonNull(ordering));
         }
-        Verdict verdict = searchVerdicts.containsKey(name) ? searchVerdicts.get(name) : search.judge(level);
+        Verdict verdict =
+                searchVerdicts.containsKey(name) ? searchVerdicts.get(name) : search.judge(level);
         return verdict == null ? kept(level) : verdict;
     }
 

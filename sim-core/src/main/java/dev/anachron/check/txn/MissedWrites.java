@@ -108,7 +108,8 @@ final class MissedWrites {
                 if (budget < 0 || shorterThan == 2) {
                     return best;
                 }
-                Cycle found = isMissedWrite(reader, edge) ? cycleFrom(reader, edge, shorterThan) : null;
+                Cycle found =
+                        isMissedWrite(reader, edge) ? cycleFrom(reader, edge, shorterThan) : null;
                 best = found == null ? best : found;
             }
         }

@@ -161,7 +161,8 @@ final class OrderSearch {
             ordering = order;
             if (level.time() == Time.REAL && !triedWithoutStale) {
                 triedWithoutStale = true;
-                int[] chain = new StaleReaders(txns, known, this::searchStrict).chainWithout(verdict);
+                int[] chain =
+                        new StaleReaders(txns, known, this::searchStrict).chainWithout(verdict);
                 if (chain.length > 0) {
                     arrange(chain);
                     hasGoodOrder = true;
@@ -215,7 +216,8 @@ final class OrderSearch {
             together |= near.areAtMost(round < MAX_ROUNDS / 2 ? FEW : Neighbours.MOST);
             int[] few = near.few(level, cycle);
             if (few.length <= FEW
-                    && new Arranging(problem(few, new BitSet(), new BitSet()), level, budgetLeft).run()
+                    && new Arranging(problem(few, new BitSet(), new BitSet()), level, budgetLeft)
+                                    .run()
                             == SearchResult.NONE) {
                 return impossible(level, few);
             }
@@ -223,7 +225,8 @@ final class OrderSearch {
             boolean moved = false;
             BitSet rearranged = new BitSet();
             for (int[] group : near.groups(level, cycle, together)) {
-                int[] some = withRepaired(touched, group, round < SEPARATE_ROUNDS ? 0 : Neighbours.MOST / 4);
+                int[] some = withRepaired(
+                        touched, group, round < SEPARATE_ROUNDS ? 0 : Neighbours.MOST / 4);
                 BitSet around = near.around(some);
                 if (IntStream.of(some).anyMatch(rearranged::get) || around.intersects(rearranged)) {
                     continue; // it was found with others in their old places

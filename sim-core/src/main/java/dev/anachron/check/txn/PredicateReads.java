@@ -82,8 +82,7 @@ public final class PredicateReads {
         String target = actions.get(from).key();
         String prefix = target.substring(0, target.length() - 1);
         List<Action> found = new ArrayList<>();
-        SortedSet<String> missed =
-                new TreeSet<>(keys.subSet(prefix, prefix + Character.MAX_VALUE));
+        SortedSet<String> missed = new TreeSet<>(keys.subSet(prefix, prefix + Character.MAX_VALUE));
         int next = from;
         for (int answered = 0; next < actions.size(); next++) {
             Action action = actions.get(next);

@@ -105,7 +105,8 @@ final class Reads {
         } else if (other != transaction) {
             anomalies.add(
                     Phenomenon.LOST_UPDATE,
-                    name -> name.apply(1) + " and " + name.apply(2) + " both read " + txns.found(read)
+                    name -> name.apply(1) + " and " + name.apply(2) + " both read "
+                            + txns.found(read)
                             + " and then wrote "
                             + txns.keyText(write)
                             + ": the one that came second had not seen the other one's write.",
@@ -144,7 +145,9 @@ final class Reads {
     private void examineListRead(int i, int read, int transaction) {
         int length = txns.length(i);
         int end = length;
-        for (int ownOperation = previousOnKey[i]; ownOperation != NONE; ownOperation = previousOnKey[ownOperation]) {
+        for (int ownOperation = previousOnKey[i];
+                ownOperation != NONE;
+                ownOperation = previousOnKey[ownOperation]) {
             if (txns.kind(ownOperation) == Kind.APPEND) {
                 afterOwnWrite = true;
                 if (end == 0 || txns.item(i, end - 1) != txns.value(ownOperation)) {
@@ -219,8 +222,9 @@ final class Reads {
                         + txns.values().text(txns.item(longest, at)) + " and "
                         + name.apply(2) + " read "
                         + txns.values().text(txns.item(read, at)) + "."
-                : name.apply(1) + " read " + txns.found(longest) + " and " + name.apply(2) + " read "
-                        + txns.found(read) + ", and neither is the beginning of the other.";
+                : name.apply(1) + " read " + txns.found(longest) + " and " + name.apply(2)
+                        + " read " + txns.found(read)
+                        + ", and neither is the beginning of the other.";
     }
 
     private void reportInternal(int read, int earlier, int transaction) {

@@ -121,7 +121,9 @@ final class SeenDirectly {
             }
             for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
                 int before = last[txns.key(i)];
-                if (counts(i) && before != NONE && txns.session(before) == txns.session(transaction)) {
+                if (counts(i)
+                        && before != NONE
+                        && txns.session(before) == txns.session(transaction)) {
                     sink.read(before, transaction, i);
                 }
             }

@@ -101,7 +101,9 @@ final class SerialRun {
     private int next(int deadline) {
         Remaining pending = store.left();
         int best = NONE;
-        for (int i = pending.first(0); !pending.isEnd(i) && txns.call(i) < deadline; i = pending.after(i)) {
+        for (int i = pending.first(0);
+                !pending.isEnd(i) && txns.call(i) < deadline;
+                i = pending.after(i)) {
             steps++;
             if (span.earliest(i) < deadline && blocker(i) == NONE) {
                 if (store.onlyUpdates(i)) {

@@ -68,7 +68,8 @@ final class VersionOrderProblem {
                 int saw = reads.saw(i);
                 Read read = new Read(local(transaction), i, txns.byCondition(i));
                 if (saw == Reads.INITIAL) {
-                    initial.computeIfAbsent(txns.key(i), key -> new ArrayList<>()).add(read);
+                    initial.computeIfAbsent(txns.key(i), key -> new ArrayList<>())
+                            .add(read);
                 } else if (saw != Reads.NONE && local(reads.source(i)) >= 0) {
                     int writer = local(reads.source(i));
                     this.fixed.add(new int[] {writer, read.reader(), Edge.WR.label(txns.key(i))});

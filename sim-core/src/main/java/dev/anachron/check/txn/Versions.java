@@ -120,7 +120,8 @@ final class Versions {
             int lost = chain[at];
             if (txns.kind(lost) == Kind.APPEND
                     && txns.ok(writers.owner(lost))
-                    && txns.values().number(txns.value(lost)) < txns.values().number(txns.value(last))) {
+                    && txns.values().number(txns.value(lost))
+                            < txns.values().number(txns.value(last))) {
                 anomalies.add(
                         Phenomenon.LOST_UPDATE,
                         name -> name.apply(1) + " appended " + txns.valueText(lost)
@@ -222,7 +223,8 @@ final class Versions {
                         && !txns.beganAfter(writers.owner(aborted), writers.owner(writer))) {
                     anomalies.add(
                             Phenomenon.DIRTY_UPDATE,
-                            name -> name.apply(2) + " appended " + txns.values().text(value) + " to "
+                            name -> name.apply(2) + " appended " + txns.values().text(value)
+                                    + " to "
                                     + txns.keyName(key)
                                     + " after " + txns.valueText(dirty)
                                     + ", which " + name.apply(1) + " had appended, but "
@@ -260,7 +262,8 @@ final class Versions {
     }
 
     /** Notes an element of a list that no transaction appended. */
-    static void unwritten(Transactions txns, int read, int element, int reader, Anomalies anomalies) {
+    static void unwritten(
+            Transactions txns, int read, int element, int reader, Anomalies anomalies) {
         anomalies.add(
                 Phenomenon.UNWRITTEN,
                 name -> name.apply(1) + " read " + txns.values().text(element) + " in "
@@ -269,7 +272,12 @@ final class Versions {
     }
 
     private static void place(
-            Transactions txns, Writers writers, int read, boolean[] known, int[] chain, int[] next) {
+            Transactions txns,
+            Writers writers,
+            int read,
+            boolean[] known,
+            int[] chain,
+            int[] next) {
         int key = txns.key(read);
         int from = next[key];
         for (int i = 0; i < txns.length(read); i++) {

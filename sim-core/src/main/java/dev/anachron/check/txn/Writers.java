@@ -137,7 +137,9 @@ final class Writers {
     /** The operation that wrote a value; {@link #NONE} if none did. */
     int of(int key, int value) {
         int only = firstWrite[value];
-        return only == NONE || txns.key(only) == key ? only : writesByKeyAndValue.get(pack(key, value));
+        return only == NONE || txns.key(only) == key
+                ? only
+                : writesByKeyAndValue.get(pack(key, value));
     }
 
     boolean severalVersions() {

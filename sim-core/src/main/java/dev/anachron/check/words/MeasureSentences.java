@@ -43,7 +43,8 @@ public final class MeasureSentences {
 
     /** A clause on a measure whose value is already in words, for a run that is not kept. */
     public static String withAmount(String measure, double value, String amount) {
-        return fillTemplate(measure, value, (MeasureWords.isOfSums(measure) ? "at least " : "") + amount);
+        return fillTemplate(
+                measure, value, (MeasureWords.isOfSums(measure) ? "at least " : "") + amount);
     }
 
     private static String fillTemplate(String measure, double value, String amount) {

@@ -37,23 +37,31 @@ public record MeasureWords(String noun, String singular, String clause) {
         addViolationCount("lost-writes", "durability", "# acknowledged write(s) (were) lost");
         addViolationCount("lost-updates", "mutual-exclusion", "# update(s) (were) lost");
         addErrorCount("lost-additions", "durability", "the last read was too low by #");
-        addErrorCount("lost-items", "durability", "# acknowledged item(s) (were) missing in the end");
+        addErrorCount(
+                "lost-items", "durability", "# acknowledged item(s) (were) missing in the end");
         addErrorCount("surplus-additions", "", "the last read was too high by #");
         addErrorCount("returned-items", "", "# deleted item(s) came back");
-        addErrorCount("double-claims", "", "# claim(s) succeeded for a name that was already taken");
-        addErrorCount("empty-reads", "", "# read(s) came back empty after a value had been written");
+        addErrorCount(
+                "double-claims", "", "# claim(s) succeeded for a name that was already taken");
+        addErrorCount(
+                "empty-reads", "", "# read(s) came back empty after a value had been written");
         addErrorCount("belated-writes", "", "# write(s) took effect after the client had given up");
         ERRORS.put(MONEY, new ErrorCount("constant-total", false));
 
         addCount("aborts", "aborted attempt(s)", "# attempt(s) at a transaction (were) aborted");
         addCount("elections", "election(s)", "# election(s) (were) won");
         addCount("leader-changes", "leader change(s)", "the leader changed # time(s)");
-        addCount("refused-writes", "refused write(s)", "# write(s) (were) refused for an old token");
+        addCount(
+                "refused-writes", "refused write(s)", "# write(s) (were) refused for an old token");
         addCount("wake-ups", "notification(s)", "watching clients got # notification(s)");
         addCount("woken-at-once", "client(s) woken at once", "the busiest change woke # client(s)");
-        addCount("longest-queue", "queued request(s)", "the longest queue at a node had # request(s)");
+        addCount(
+                "longest-queue",
+                "queued request(s)",
+                "the longest queue at a node had # request(s)");
         addCount("siblings.max", "value(s) in one answer", "a read returned at most # value(s)");
-        addCount("staleness.versions.max", "missed version(s)", "reads missed at most # version(s)");
+        addCount(
+                "staleness.versions.max", "missed version(s)", "reads missed at most # version(s)");
         addCount(
                 "messages-per-operation",
                 "message(s) per operation",

@@ -96,7 +96,8 @@ public final class Clients {
         if (workload != null) {
             workload.share(values);
         }
-        RandomStream clientRandom = shared.random().child("client").child(settings.id().name());
+        RandomStream clientRandom =
+                shared.random().child("client").child(settings.id().name());
         Setup.Cluster cluster = setup.cluster();
         SimProcess process = processes.get(settings.id());
         ClientContext context = new ClientContext(

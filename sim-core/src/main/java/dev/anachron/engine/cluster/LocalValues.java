@@ -49,10 +49,12 @@ public final class LocalValues {
     }
 
     void look(long atNanos, SimProcess process) {
-        Map<String, Value> heldByNode = lastValues.computeIfAbsent(process.id, _ -> new LinkedHashMap<>());
+        Map<String, Value> heldByNode =
+                lastValues.computeIfAbsent(process.id, _ -> new LinkedHashMap<>());
         for (String key : keys) {
             Value value = process.life.isUp() ? process.life.node().localValue(key) : null;
-            if (!Objects.equals(value == null ? heldByNode.remove(key) : heldByNode.put(key, value), value)) {
+            if (!Objects.equals(
+                    value == null ? heldByNode.remove(key) : heldByNode.put(key, value), value)) {
                 changes.add(new States.LocalValue(atNanos, process.id, key, value));
             }
         }

@@ -169,7 +169,9 @@ public final class Nodes {
         String failure = process.id + " cannot be made: ";
         Node node;
         try {
-            node = otherProtocols.getOrDefault(version.protocol().name(), protocol).create(context);
+            node = otherProtocols
+                    .getOrDefault(version.protocol().name(), protocol)
+                    .create(context);
         } catch (RuntimeException e) {
             throw new SimulationException(nowNanos, failure + SimulationException.reason(e), e);
         } catch (LinkageError e) {

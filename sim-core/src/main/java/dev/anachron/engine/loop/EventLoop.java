@@ -120,7 +120,8 @@ public final class EventLoop {
                 throw endless(event, MAX_CHAIN_LENGTH + " events of which each caused the next");
             } else if (events - eventsBeforeInstant > MAX_EVENTS_AT_ONCE) {
                 throw endless(
-                        event, "more than " + MAX_EVENTS_AT_ONCE + " events that caused one another");
+                        event,
+                        "more than " + MAX_EVENTS_AT_ONCE + " events that caused one another");
             }
         }
     }

@@ -208,7 +208,8 @@ public final class Handlers {
     }
 
     /** The node has thrown: it crashes if the set-up says so; otherwise the simulation ends. */
-    public <T extends Throwable> void crashOrThrow(String doing, Throwable thrown, T failure) throws T {
+    public <T extends Throwable> void crashOrThrow(String doing, Throwable thrown, T failure)
+            throws T {
         if (!exceptionsCrash) {
             throw failure;
         }

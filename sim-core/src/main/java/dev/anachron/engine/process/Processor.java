@@ -119,7 +119,8 @@ public final class Processor {
         long longer = nanos;
         for (int i = 0; i < slowdowns.size(); i++) {
             long before = longer;
-            longer = (long) StrictMath.rint(before * slowdowns.get(i).times); // an overflow becomes "never"
+            longer = (long)
+                    StrictMath.rint(before * slowdowns.get(i).times); // an overflow becomes "never"
             recorder.faults.add(slowdowns.get(i).fault, "handlersSlowed", longer > before ? 1 : 0);
         }
         return longer;

@@ -75,8 +75,9 @@ public final class SimClock implements LocalClock {
     }
 
     private Interval around(long shown) {
-        long earliest =
-                new ClockLine(0, shown, 0).jumping(0, -builtInError.uncertaintyNanos()).at(0);
+        long earliest = new ClockLine(0, shown, 0)
+                .jumping(0, -builtInError.uncertaintyNanos())
+                .at(0);
         return new Interval(earliest, SimTime.plus(shown, builtInError.uncertaintyNanos()));
     }
 
@@ -134,7 +135,8 @@ public final class SimClock implements LocalClock {
     void rang(long dueNanos, long properlyDueNanos) {
         if (pacedBy != FaultCounters.NOBODY
                 && Math.abs(dueNanos - properlyDueNanos) >= NOTICEABLE_NANOS) {
-            faultCounters.count(pacedBy, dueNanos > properlyDueNanos ? "timersLate" : "timersEarly");
+            faultCounters.count(
+                    pacedBy, dueNanos > properlyDueNanos ? "timersLate" : "timersEarly");
         }
     }
 

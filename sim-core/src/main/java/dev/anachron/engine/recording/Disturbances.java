@@ -39,6 +39,7 @@ public final class Disturbances {
     /** Whether an event has concerned this node since {@link #count()} returned {@code earlierCount}. */
     public boolean anyAfter(long earlierCount, NodeId node) {
         return count > earlierCount
-                && (lastInCluster > earlierCount || lastByNode.getOrDefault(node, 0L) > earlierCount);
+                && (lastInCluster > earlierCount
+                        || lastByNode.getOrDefault(node, 0L) > earlierCount);
     }
 }

@@ -26,7 +26,8 @@ public final class RequestCopies {
     public void duplicated(Request request) {
         Long latest = serials.put(request.client(), request.serial());
         if (latest == null || latest != request.serial()) {
-            liveCopies.keySet()
+            liveCopies
+                    .keySet()
                     .removeIf(old -> old.client().equals(request.client())
                             && old.serial() < request.serial());
         }

@@ -30,7 +30,9 @@ public final class SentAsIs implements TraceSink {
 
     /** Compares the messages of this protocol on their way to a sink, if it is not one of ours. */
     public static TraceSink before(TraceSink next, Protocol protocol) {
-        return protocol.getClass().getName().startsWith(BUILT_IN_PACKAGE) ? next : new SentAsIs(next);
+        return protocol.getClass().getName().startsWith(BUILT_IN_PACKAGE)
+                ? next
+                : new SentAsIs(next);
     }
 
     @Override
@@ -65,7 +67,8 @@ public final class SentAsIs implements TraceSink {
                     delivered.atNanos(),
                     delivered.to() + " receives a message that has changed since "
                             + delivered.from()
-                            + " sent it:\n  sent      " + shortened(original.text()) + "\n  received  "
+                            + " sent it:\n  sent      " + shortened(original.text())
+                            + "\n  received  "
                             + shortened(now)
                             + "\n  (a message needs copies of what its sender goes on changing, as"
                             + " List.copyOf makes them)");

@@ -128,7 +128,8 @@ public final class FactStory {
                         : stepsForTwoFacts(first, last);
             case CHOSEN_BY_QUORUM -> List.of(ballots(last).quorum(last));
             case ONE_STATE_PER_POSITION, EXECUTED_ONCE ->
-                asList(logs.repeatedAfterSnapshot(last).or(() -> logs.repeatedAfterSnapshot(first)));
+                asList(logs.repeatedAfterSnapshot(last)
+                        .or(() -> logs.repeatedAfterSnapshot(first)));
             case READS_SEE_COMMITS, READS_CONFIRMED_BY_QUORUM ->
                 asList(new EarlyReads(facts).of(last, askedNanos(last)));
             case TERMS_NEVER_FALL, TRUE_MATCH_INDEX, SAFE_RECONFIGURATION -> List.of();

@@ -98,7 +98,8 @@ public final class MessageEnds {
     }
 
     /** Counts the end of a message that was not dropped, if that end is unusual. {@code delivery} is null if the run ended first. */
-    private void classify(Sent sent, @Nullable Disturbance disturbance, @Nullable Delivered delivery) {
+    private void classify(
+            Sent sent, @Nullable Disturbance disturbance, @Nullable Delivered delivery) {
         long arrivedNanos = delivery == null ? SimTime.NEVER : delivery.arrivedNanos();
         long handledNanos = delivery == null ? SimTime.NEVER : delivery.atNanos();
         Span<ProcessChanged> stop =

@@ -52,7 +52,10 @@ public record ProposalSteps(NodeFacts facts) {
                 .filter(sent -> proposingRole(sent, accepted).isPresent())
                 .or(() -> withValue.stream().filter(this::isBroadcast).findFirst())
                 .map(sent -> new Proposal(
-                        sent, proposingRole(sent, accepted).map(TraceEvent.class::cast).orElse(sent)));
+                        sent,
+                        proposingRole(sent, accepted)
+                                .map(TraceEvent.class::cast)
+                                .orElse(sent)));
     }
 
     private boolean isBroadcast(Sent message) {

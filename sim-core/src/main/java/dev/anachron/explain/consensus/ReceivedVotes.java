@@ -34,7 +34,9 @@ final class ReceivedVotes {
         trace.events().stream()
                 .takeWhile(event -> event.atNanos() <= election.atNanos())
                 .forEach(this::take);
-        return castVotes.stream().filter(vote -> heardVoters.contains(vote.node())).toList();
+        return castVotes.stream()
+                .filter(vote -> heardVoters.contains(vote.node()))
+                .toList();
     }
 
     private void take(TraceEvent event) {

@@ -57,7 +57,11 @@ public final class LockStory {
     }
 
     private static List<Claim> tell(
-            Operation write, Hold writersHold, List<Noted> storedWrites, Holds holds, StoryBuilder story) {
+            Operation write,
+            Hold writersHold,
+            List<Noted> storedWrites,
+            Holds holds,
+            StoryBuilder story) {
         History history = story.part.history();
         Noted lateWrite = storedWrites.getLast();
         Noted newer = storedWrites.stream()
@@ -132,7 +136,11 @@ public final class LockStory {
     }
 
     private static void tellOtherWrites(
-            Operation write, Hold writersHold, List<Noted> storedWrites, Holds holds, StoryBuilder story) {
+            Operation write,
+            Hold writersHold,
+            List<Noted> storedWrites,
+            Holds holds,
+            StoryBuilder story) {
         List<Claim> others = new ArrayList<>();
         for (Noted noted : storedWrites) {
             Hold other = holds.of(FencedWrites.command(noted));

@@ -38,7 +38,8 @@ final class BelievedAnswers {
                 senders(matching.stream().takeWhile(reply -> !reply.from().equals(server))),
                 List.of(server));
         List<Delivered> honest = answers.stream()
-                .filter(reply -> !liars.contains(reply.from()) && !value(reply).equals(operation.value()))
+                .filter(reply ->
+                        !liars.contains(reply.from()) && !value(reply).equals(operation.value()))
                 .toList();
         if (matching.isEmpty()
                 || !liars.containsAll(counted)

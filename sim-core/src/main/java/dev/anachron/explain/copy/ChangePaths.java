@@ -201,7 +201,8 @@ final class ChangePaths {
         Map<List<Object>, ReplicationClaim> lossGroups = new LinkedHashMap<>();
         copies.losses.forEach((event, loss) -> {
             if (concerned.test(new NodeId(event.place()))
-                    && (lossGroups.size() < LOSSES_AT_MOST || lossGroups.containsKey(groupKey(loss)))) {
+                    && (lossGroups.size() < LOSSES_AT_MOST
+                            || lossGroups.containsKey(groupKey(loss)))) {
                 lossGroups.merge(groupKey(loss), loss, ChangePaths::mergeLosses);
                 story.goBackFrom(event);
             }
@@ -295,7 +296,8 @@ final class ChangePaths {
             var hints = versions.older.getOrDefault(noted, Collections.emptySortedSet());
             boolean hint = from != null && hints.contains(from);
             var received = facts.stream().filter(fact -> fact.cause() != TraceEvent.NO_INPUT);
-            boolean isOriginal = hint || received.noneMatch(receipt -> receipt.node().equals(from));
+            boolean isOriginal =
+                    hint || received.noneMatch(receipt -> receipt.node().equals(from));
             boolean sourceKnown = from == null ? noted.cause() == TraceEvent.NO_INPUT : isOriginal;
             if (older != null
                     && sourceKnown

@@ -73,7 +73,9 @@ public final class DivergenceStory {
         }
         story.add(EventClaim.Seen.of(staleRead.equals(firstRead) ? secondRead : firstRead));
         return ReadStory.of(
-                WrongAnswers.of(staleRead, List.of(staleRead), story.part), usual -> diverged, story);
+                WrongAnswers.of(staleRead, List.of(staleRead), story.part),
+                usual -> diverged,
+                story);
     }
 
     /** The claim that a read's node first held the {@code rival} version and then replaced it with the version that the read returned. */

@@ -70,7 +70,9 @@ final class Executions {
         trace.events().stream()
                 .takeWhile(event -> event.atNanos() <= untilNanos)
                 .forEach(this::take);
-        appliedEntries.values().stream().filter(entries -> entries.size() > 1).forEach(this::assign);
+        appliedEntries.values().stream()
+                .filter(entries -> entries.size() > 1)
+                .forEach(this::assign);
     }
 
     /** The requests with several executions, in the order in which they began. */
@@ -90,7 +92,8 @@ final class Executions {
                         bySerial.get(List.<Object>of(request.client(), request.serial()));
                 if (attempts != null) {
                     attempts.arrivals.add(got);
-                    lastArrived.put(List.of(got.to(), request.client(), request.command()), attempts);
+                    lastArrived.put(
+                            List.of(got.to(), request.client(), request.command()), attempts);
                 }
             }
             case Noted noted
@@ -107,7 +110,8 @@ final class Executions {
                     && noted.node().equals(server)
                     && apply.effective()
                     && changesObject(apply.command()) ->
-                appliedEntries.computeIfAbsent(Contents.request(apply), _ -> new TreeMap<>())
+                appliedEntries
+                        .computeIfAbsent(Contents.request(apply), _ -> new TreeMap<>())
                         .putIfAbsent(apply.entry(), noted);
             default -> {}
         }
@@ -118,7 +122,9 @@ final class Executions {
         NodeId client = sent.message() instanceof Routed routed ? routed.beyond() : sent.to();
         Message message =
                 sent.message() instanceof Routed routed ? routed.response() : sent.message();
-        if (message instanceof Request request && operation != null && changesObject(request.command())) {
+        if (message instanceof Request request
+                && operation != null
+                && changesObject(request.command())) {
             bySerial.computeIfAbsent(
                             List.of(request.client(), request.serial()),
                             _ -> new Attempts(operation))
@@ -129,7 +135,9 @@ final class Executions {
             if (attempts != null) {
                 attempts.answers.add(sent);
                 byVersion.put(done.version(), attempts);
-                addExecution(onlyAnswers ? attempts : null, new Execution(sent, sent.from(), done.version()));
+                addExecution(
+                        onlyAnswers ? attempts : null,
+                        new Execution(sent, sent.from(), done.version()));
             }
         }
     }

@@ -50,7 +50,9 @@ public final class LossStory {
         List<NodeId> keepers = remaining == null ? paths.copies.keepers() : List.of();
 
         return story.end(
-                paths.madeNanos(0), atNanos, new Conclusion.Lost(atNanos, change, keepers, remaining));
+                paths.madeNanos(0),
+                atNanos,
+                new Conclusion.Lost(atNanos, change, keepers, remaining));
     }
 
     private static void follow(Change change, ChangePaths paths, StoryBuilder story) {
@@ -80,7 +82,9 @@ public final class LossStory {
             }
             paths.tellRuleOfWriter();
         }
-        if (!lossTold && copies.presence() instanceof EntryPresence entry && entry.inPlace != null) {
+        if (!lossTold
+                && copies.presence() instanceof EntryPresence entry
+                && entry.inPlace != null) {
             story.add(new ReplicationClaim.InPlace(entry.inPlace.atNanos(), change, entry.inPlace));
         }
         if (made != null && election != null && election.atNanos() <= made.atNanos()) {

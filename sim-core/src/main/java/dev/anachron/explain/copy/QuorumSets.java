@@ -252,7 +252,8 @@ public record QuorumSets(StoryBuilder story, Change change) {
     }
 
     /** The versions of the nodes that did not count for a quorum. A node that has crashed is left out, since it notes nothing if its disk is empty. */
-    private List<HeldVersion> otherVersions(Copies copies, long atNanos, Collection<NodeId> counted) {
+    private List<HeldVersion> otherVersions(
+            Copies copies, long atNanos, Collection<NodeId> counted) {
         VersionPresence versions = (VersionPresence) copies.presence();
         List<NodeId> nodes = story.part.shard().nodes();
         List<HeldVersion> others = new ArrayList<>();
@@ -268,7 +269,8 @@ public record QuorumSets(StoryBuilder story, Change change) {
                             .crashes(node, 0)
                             .noneMatch(crash -> crash.fromNanos() <= atNanos)
                     && (state == null || !state.keepsHint(change.version()))) {
-                others.add(heldVersion(node, ofNode.isEmpty() ? Version.NONE : ofNode.getLast(), versions));
+                others.add(heldVersion(
+                        node, ofNode.isEmpty() ? Version.NONE : ofNode.getLast(), versions));
             }
         }
         return List.copyOf(others);

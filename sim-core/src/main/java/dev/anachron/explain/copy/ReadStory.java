@@ -146,7 +146,8 @@ public final class ReadStory {
         StoryBuilder.last(reads, OTHER_READS_AT_MOST).forEach(read -> tellOtherRead(read, wrong));
         tellExchange(wrong.item());
         if (conclusion instanceof Conclusion.Unexplained unexplained) {
-            conclusion = new Conclusion.Unexplained(story.latestNanos(unexplained.atNanos()), answer);
+            conclusion =
+                    new Conclusion.Unexplained(story.latestNanos(unexplained.atNanos()), answer);
         }
         return story.end(sinceNanos, answeredNanos, ending.apply(conclusion));
     }
@@ -270,8 +271,8 @@ public final class ReadStory {
         return answer.isRead() || !answer.command().answers()
                 ? Optional.empty()
                 : Optional.ofNullable(new VersionPresence(Change.of(answer), story.part).made())
-                        .filter(made ->
-                                made.node().equals(server) && made.atNanos() > answer.invokedNanos());
+                        .filter(made -> made.node().equals(server)
+                                && made.atNanos() > answer.invokedNanos());
     }
 
     /** Tells why a node with a log answered without an entry; returns that node. */
@@ -367,7 +368,9 @@ public final class ReadStory {
         Noted made = versions.made();
         Noted writerRing = made == null ? null : ringStep(made.node(), made.atNanos());
         Noted readerRing = ringStep(server, answeredNanos);
-        if (writerRing == null || readerRing == null || !writerRing.fact().equals(readerRing.fact())) {
+        if (writerRing == null
+                || readerRing == null
+                || !writerRing.fact().equals(readerRing.fact())) {
             Stream.of(writerRing, readerRing).filter(Objects::nonNull).forEach(step -> {
                 story.state(step);
                 rules.tellClock(step.node(), step.atNanos());

@@ -23,7 +23,8 @@ public final class ReturnedItemStory {
         itemReturn.find().ifPresent(merge -> {
             story.add(merge);
             // A node that took the copy whole refused only other parts of the message.
-            itemReturn.wrongMerge(merge.message())
+            itemReturn
+                    .wrongMerge(merge.message())
                     .filter(reason -> !merge.replaced())
                     .ifPresent(reason ->
                             story.add(new ReplicationClaim.Decided(reason.atNanos(), reason)));

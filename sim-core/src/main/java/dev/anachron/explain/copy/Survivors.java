@@ -39,7 +39,11 @@ final class Survivors {
     private final Noted removalFact;
 
     private Survivors(
-            StoryBuilder story, Operation read, Exchange exchange, Copies copies, Noted removalFact) {
+            StoryBuilder story,
+            Operation read,
+            Exchange exchange,
+            Copies copies,
+            Noted removalFact) {
         this.story = story;
         this.read = read;
         this.exchange = exchange;
@@ -75,7 +79,8 @@ final class Survivors {
         if (askedNodes().noneMatch(copies.holders()::contains)) {
             return Optional.empty();
         } else if (removal.merges()) {
-            return latestChanges().filter(noted -> written(removalFact).command() instanceof Command.Remove remove
+            return latestChanges()
+                    .filter(noted -> written(removalFact).command() instanceof Command.Remove remove
                             && written(noted).command() instanceof Command.Insert insert
                             && insert.item().equals(remove.item())
                             && Value.items(read.value()).contains(remove.item())
@@ -91,7 +96,9 @@ final class Survivors {
         long doneNanos = operation == null ? removalFact.atNanos() : operation.returnedNanos();
         return !context.covers(change.version())
                 ? Optional.empty()
-                : latestChanges().filter(noted -> isInAnswer(noted) && isHeld(written(noted).version()))
+                : latestChanges()
+                        .filter(noted ->
+                                isInAnswer(noted) && isHeld(written(noted).version()))
                         .limit(CANDIDATES_AT_MOST)
                         .map(this::beforeMerge)
                         .filter(noted ->
@@ -164,7 +171,8 @@ final class Survivors {
     }
 
     private boolean isHeld(Version version) {
-        return askedNodes().map(node -> copies.states.get(node))
+        return askedNodes()
+                .map(node -> copies.states.get(node))
                 .filter(Objects::nonNull)
                 .anyMatch(state -> state.versions(removal.key()).contains(version));
     }

@@ -28,7 +28,8 @@ public record VersionConflicts(StoryBuilder story, Change change) {
     void tellStamps(ReplicationClaim.Replaced replaced) {
         Optional<Stamp> loser =
                 Stamps.of(replaced.held().version(), replaced.atNanos(), story.trace());
-        Optional<Stamp> winner = Stamps.of(replaced.by().version(), replaced.atNanos(), story.trace());
+        Optional<Stamp> winner =
+                Stamps.of(replaced.by().version(), replaced.atNanos(), story.trace());
         if (loser.isPresent()
                 && winner.isPresent()
                 && (winner.get().isTime()

@@ -48,7 +48,8 @@ public final class EntryPresence implements Copies.Presence {
         List<Noted> executions = earlierFacts.stream()
                 .filter(noted -> noted.fact() instanceof Fact.Apply)
                 .toList();
-        List<Noted> reliable = operation == null || executions.isEmpty() ? earlierFacts : executions;
+        List<Noted> reliable =
+                operation == null || executions.isEmpty() ? earlierFacts : executions;
         this.content = reliable.isEmpty()
                 ? null
                 : content((operation == null ? reliable.getFirst() : reliable.getLast()).fact());

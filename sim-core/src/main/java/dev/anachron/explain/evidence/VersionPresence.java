@@ -128,7 +128,8 @@ public final class VersionPresence implements Copies.Presence {
         if (isTheChange) {
             including.add(version);
         } else if (madeOf == null || replacesValue(written)) {
-            if (order.precedes(change.version(), version) && (!merges() || replacesValue(written))) {
+            if (order.precedes(change.version(), version)
+                    && (!merges() || replacesValue(written))) {
                 overwriting.add(version);
             }
         } else if (includes) {

@@ -107,7 +107,8 @@ record NodeWaits(StoryBuilder story) {
     }
 
     /** Adds the part of a wait that lies in the stretch. Does nothing for other reasons than waits. */
-    private void addWait(@Nullable Reason reason, long untilNanos, Interval stretch, List<Wait> waits) {
+    private void addWait(
+            @Nullable Reason reason, long untilNanos, Interval stretch, List<Wait> waits) {
         if (reason == null
                 || reason.kind() != Reason.Kind.WAITS
                 || untilNanos <= stretch.fromNanos()

@@ -281,7 +281,8 @@ public record OutageStory(
     /** Tells of the last request that the client gave up. A client that waits out its timeout makes the outage outlast the fault. */
     private void tellGivingUp() {
         // An open client asks again while a request waits.
-        boolean isOpenClient = requests().anyMatch(request -> !request.client().equals(client.owner()));
+        boolean isOpenClient =
+                requests().anyMatch(request -> !request.client().equals(client.owner()));
         requests()
                 .filter(request -> !isOpenClient
                         && request.outcome() == Outcome.INFO

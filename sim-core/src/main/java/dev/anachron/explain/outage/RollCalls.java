@@ -130,7 +130,8 @@ final class RollCalls {
             call.disturbance = dropped.disturbance();
         } else if (event instanceof Delivered delivery && underWay.containsKey(delivery.id())) {
             Call call = underWay.remove(delivery.id());
-            call.disturbance = delivery.disturbance() == null ? call.disturbance : delivery.disturbance();
+            call.disturbance =
+                    delivery.disturbance() == null ? call.disturbance : delivery.disturbance();
             if (call.handled == null) {
                 call.handled = delivery;
                 byInput.put(delivery.number(), call);
@@ -205,8 +206,8 @@ final class RollCalls {
                 peer(call, refusals, isNew.test(call.sent)),
                 (earlier, later) -> isMoreTelling(later, earlier) ? later : earlier));
         return peers.values().stream()
-                .filter(peer ->
-                        !peer.isObstacle() || !needlessIds.contains(peer.message().id()))
+                .filter(peer -> !peer.isObstacle()
+                        || !needlessIds.contains(peer.message().id()))
                 .toList();
     }
 

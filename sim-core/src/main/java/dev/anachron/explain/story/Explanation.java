@@ -134,7 +134,9 @@ public final class Explanation {
             case CYCLE, WRONG_TOTAL, OVERDRAFT -> TransactionStory.of(operations, story);
             case CHANGES ->
                 orElse(
-                        operations.stream().allMatch(operation -> operation.command().locks())
+                        operations.stream()
+                                        .allMatch(
+                                                operation -> operation.command().locks())
                                 ? of(new MutualExclusion().judge(run), run)
                                 : List.of(),
                         () -> ChangesStory.of(operations, story));

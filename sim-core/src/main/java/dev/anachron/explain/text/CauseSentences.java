@@ -168,7 +168,8 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
             case EventClaim.Unaware unaware -> List.of(unaware.own().node());
             case ReplicationClaim.Behind behind -> List.of(behind.node());
             case ReplicationClaim.Lacked lacked -> List.of(lacked.node());
-            case ReplicationClaim.Overlap overlap -> HeldVersion.nodes(overlap.read().replicas());
+            case ReplicationClaim.Overlap overlap ->
+                HeldVersion.nodes(overlap.read().replicas());
             case EventClaim.Disturbed woken
             when woken.next() != null -> List.of(woken.message().to());
             default -> List.of();

@@ -52,16 +52,18 @@ record ConclusionSentences(Notation say) {
         }
         String finalState;
         if (remaining != null) {
-            finalState = "in the end the store has " + Notation.value(write.command().key(), remaining)
-                    + (remaining.equals(Value.NIL)
-                            ? ""
-                            : write.command() instanceof Command.Remove
-                                    ? ", with the item"
-                                    : ", without it");
+            finalState =
+                    "in the end the store has " + Notation.value(write.command().key(), remaining)
+                            + (remaining.equals(Value.NIL)
+                                    ? ""
+                                    : write.command() instanceof Command.Remove
+                                            ? ", with the item"
+                                            : ", without it");
         } else if (!lost.left().isEmpty()) {
-            finalState = "the cluster goes on without it, although " + say.names(lost.left()) + " still "
-                    + (lost.left().size() == 1 ? "has" : "have")
-                    + " it";
+            finalState =
+                    "the cluster goes on without it, although " + say.names(lost.left()) + " still "
+                            + (lost.left().size() == 1 ? "has" : "have")
+                            + " it";
         } else {
             finalState = write.command() instanceof Command.Delete
                     ? "in the end the deleted value is there again"
@@ -166,7 +168,9 @@ record ConclusionSentences(Notation say) {
         } else if (!back.older()) {
             return " read " + Notation.answer(read) + " after " + who + " had read " + earlier;
         }
-        return (sameClient ? " went back in time: after " : " read the past: after " + who + " had read ")
+        return (sameClient
+                        ? " went back in time: after "
+                        : " read the past: after " + who + " had read ")
                 + earlier + " it "
                 + (read.value().equals(Value.NIL)
                         ? "found no value"

@@ -240,8 +240,10 @@ record ConsensusSentences(Notation say) {
     private String disagreed(Disagreed conflict) {
         Fact.Append firstEntry = Contents.entry(conflict.first());
         Fact.Append secondEntry = Contents.entry(conflict.second());
-        String who = say.names(
-                Stream.of(conflict.first().node(), conflict.second().node()).distinct().toList());
+        String who =
+                say.names(Stream.of(conflict.first().node(), conflict.second().node())
+                        .distinct()
+                        .toList());
         String values = value(conflict.first()).equals(value(conflict.second()))
                 ? value(conflict.first()) + " and another such request"
                 : value(conflict.first()) + " and " + value(conflict.second());
@@ -251,7 +253,8 @@ record ConsensusSentences(Notation say) {
         return who + " executed different entries at index "
                 + firstEntry.entry().position() + ": "
                 + (firstEntry.entry().epoch() != secondEntry.entry().epoch()
-                        ? value(conflict.first()) + " of " + era(firstEntry.entry().epoch()) + ", and "
+                        ? value(conflict.first()) + " of "
+                                + era(firstEntry.entry().epoch()) + ", and "
                                 + value(conflict.second()) + " of "
                                 + era(secondEntry.entry().epoch())
                         : values);

@@ -73,7 +73,8 @@ record JournalSentences(Notation say) {
                         node(claim) + " decided to commit " + who(claim)
                                 + ", without logging the decision";
                     case MAJORITY ->
-                        node(claim) + " learned that a majority had decided to commit " + who(claim);
+                        node(claim) + " learned that a majority had decided to commit "
+                                + who(claim);
                 };
             case Prepared prepare ->
                 node(claim) + ", the coordinator of " + who(claim) + ", asked "

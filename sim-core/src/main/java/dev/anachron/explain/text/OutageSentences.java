@@ -87,7 +87,8 @@ record OutageSentences(Notation say) {
                         + Roles.told((Fact.Role) end.role().fact());
             case OutageClaim.Elections elections ->
                 "there were " + elections.count() + " elections "
-                        + (elections.shard().isEmpty() ? "" : "in " + elections.shard() + " ") + "within "
+                        + (elections.shard().isEmpty() ? "" : "in " + elections.shard() + " ")
+                        + "within "
                         + SimTime.length(elections.atNanos() - elections.fromNanos());
         };
     }

@@ -29,8 +29,9 @@ record VersionSentences(Notation say) {
             case ReplicationClaim.Confirmed confirmed -> confirmed(confirmed);
             case ReplicationClaim.Overlap overlap -> {
                 List<NodeId> read = HeldVersion.nodes(overlap.read().replicas());
-                List<NodeId> both =
-                        read.stream().filter(overlap.write().replicas()::contains).toList();
+                List<NodeId> both = read.stream()
+                        .filter(overlap.write().replicas()::contains)
+                        .toList();
                 yield "The write quorum (" + say.names(overlap.write().replicas())
                         + ") and the read quorum (" + say.names(read)
                         + (both.isEmpty()

@@ -60,7 +60,8 @@ final class AnomalyStory {
                 || tellCycle(TransactionCycle.inOrder(involved))
                 || losses.tell(withNeighbours, involved)
                 || tellCycle(TransactionCycle.shortest(involved, withNeighbours))
-                || tellCycle(TransactionCycle.shortest(withNeighbours, withNeighbours(withNeighbours)));
+                || tellCycle(
+                        TransactionCycle.shortest(withNeighbours, withNeighbours(withNeighbours)));
         if (!explained) {
             involved.forEach(attempt -> attempt.all(Executed.class).forEach(steps::tell));
             involved.forEach(attempt -> attempt.commit().ifPresent(steps::tell));

@@ -74,7 +74,8 @@ public record LostCommitStory(TransactionSteps steps) {
         steps.offer(attempt.writes());
         steps.offer(attempt.all(Applied.class));
         Optional<Span<ProcessChanged>> bufferCrash = bufferLoss(step).filter(_ -> isLogged(step));
-        bufferCrash.or(() -> crashesAfter(step).findFirst())
+        bufferCrash
+                .or(() -> crashesAfter(step).findFirst())
                 .ifPresent(crash -> steps.lastsUntil(
                         crash.ended() == null ? crash.fromNanos() : crash.toNanos()));
 
@@ -86,7 +87,8 @@ public record LostCommitStory(TransactionSteps steps) {
                 steps.took(write),
                 steps.took(step),
                 unflushed,
-                bufferCrash.filter(crash -> steps.story.faults().isPowerCut(crash.began()))
+                bufferCrash
+                        .filter(crash -> steps.story.faults().isPowerCut(crash.began()))
                         .isPresent(),
                 isPartial(attempt)));
         return true;

@@ -216,7 +216,7 @@ final class TransactionSteps {
                 && (entry.is(Voted.class) || entry.is(Committed.class))
                 && index.attempt(entry)
                         .all(entry.is(Voted.class) ? Prepared.class : Voted.class)
-                        .anyMatch(other ->
-                                other.node().equals(sent.to()) && selected.containsKey(other.index()));
+                        .anyMatch(other -> other.node().equals(sent.to())
+                                && selected.containsKey(other.index()));
     }
 }

@@ -64,7 +64,8 @@ public final class TransactionStories {
 
     /** How the transactions of a short run met, whether or not a promise broke; empty for other runs. */
     public static List<Claim> ofScript(Dossier run) {
-        if (run.trace().journal().isEmpty() || run.history().operations().size() > FEW_TRANSACTIONS) {
+        if (run.trace().journal().isEmpty()
+                || run.history().operations().size() > FEW_TRANSACTIONS) {
             return List.of();
         }
         TransactionSteps steps = newSteps(run);

@@ -77,10 +77,13 @@ public final class TransactionStory {
     private static List<Reported> otherAttempts(List<Reported> steps, List<Operation> involved) {
         int retryStart = steps.size();
         while (retryStart > 0
-                && ((Fact.Progress) steps.get(retryStart - 1).noted().fact()).stage() != Stage.ABORTED) {
+                && ((Fact.Progress) steps.get(retryStart - 1).noted().fact()).stage()
+                        != Stage.ABORTED) {
             retryStart--;
         }
-        if (retryStart == 0 || retryStart == steps.size() || !steps.getFirst().operation().ok()) {
+        if (retryStart == 0
+                || retryStart == steps.size()
+                || !steps.getFirst().operation().ok()) {
             return List.of();
         }
         Reported first = steps.getFirst();
@@ -90,7 +93,9 @@ public final class TransactionStory {
                         && actions(first.operation())
                                 .noneMatch(write -> write.kind().writes()
                                         && write.writer().equals(read.writer())));
-        return abortedWriteRead ? steps.subList(retryStart, steps.size()) : steps.subList(0, retryStart);
+        return abortedWriteRead
+                ? steps.subList(retryStart, steps.size())
+                : steps.subList(0, retryStart);
     }
 
     private static String name(Noted noted) {

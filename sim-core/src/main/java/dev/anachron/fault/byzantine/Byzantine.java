@@ -133,7 +133,8 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
         List<List<NodeId>> groups = Targets.resolveGroups(world, List.of(targets, to));
         List<NodeId> traitors = groups.get(0);
         List<NodeId> receivers = to.isEmpty() ? world.parties() : groups.get(1);
-        Function<NodeId, Betrayal> betrayals = behaviour.betrayals(new Plot(traitors, receivers, world));
+        Function<NodeId, Betrayal> betrayals =
+                behaviour.betrayals(new Plot(traitors, receivers, world));
         for (NodeId traitor : traitors) {
             world.betray(traitor, towards(receivers, betrayals.apply(traitor)));
         }

@@ -183,7 +183,8 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
         return new Strike(what, nodes, () -> clocks.forEach(this::end))
                 .labelled(FaultWords.ownedBy("clock", nodes) + " " + labelEnding())
                 .withSentences(
-                        clock + " " + beganPhrase() + ".", clock + " " + endedPhrase(nodes.size() > 1) + ".");
+                        clock + " " + beganPhrase() + ".",
+                        clock + " " + endedPhrase(nodes.size() > 1) + ".");
     }
 
     /** The predicate of the sentence for the beginning. */

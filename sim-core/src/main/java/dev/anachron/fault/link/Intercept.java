@@ -85,7 +85,8 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
         if (selected.size() < nth) {
             return Strike.instant("interception of nothing " + matching.text(world), List.of())
                     .labelled("interception of " + matching.label(world))
-                    .withSentences("No message " + matching.inWords(world) + " was intercepted.", "");
+                    .withSentences(
+                            "No message " + matching.inWords(world) + " was intercepted.", "");
         }
         Envelope envelope = selected.get((int) nth - 1);
         String message = envelope.message().type() + " from " + envelope.from().owner() + " to "

@@ -43,7 +43,9 @@ public record Upgrade(
             true,
             arguments -> new Upgrade(
                     arguments.targets(),
-                    arguments.settings().has(VERSION) ? arguments.settings().word(VERSION) : OLD_VERSION,
+                    arguments.settings().has(VERSION)
+                            ? arguments.settings().word(VERSION)
+                            : OLD_VERSION,
                     arguments.settings().duration("down"),
                     arguments.settings().duration("every"),
                     arguments.settings().duration("back")));

@@ -125,7 +125,8 @@ final class Replica implements Node {
     private void change(Request request, Outbox out) {
         Command command = request.command();
         long wall = context.clock().wallNanos() / TICK_NANOS;
-        Version version = new Version(replicaNumber, rules.time(command, wall, current.greatest(), lastOwnTime));
+        Version version = new Version(
+                replicaNumber, rules.time(command, wall, current.greatest(), lastOwnTime));
         ReplicatedObjects before = current.objects();
         Update update = before.update(command, types, version);
         if (update == null) {

@@ -314,7 +314,11 @@ final class LabNode implements Node {
                             request.serial(), request.attempt(), new Version(term, lastChange)));
             return;
         }
-        answer(request, cell, readsOwnWrites ? "own data, since no write is pending" : "own data", out);
+        answer(
+                request,
+                cell,
+                readsOwnWrites ? "own data, since no write is pending" : "own data",
+                out);
     }
 
     private boolean isBehind(Request request) {
@@ -383,7 +387,8 @@ final class LabNode implements Node {
 
     private void answer(Request request, Store.Cell cell, String from, Outbox out) {
         out.note(new Fact.Served(request.client(), request.serial(), to -> to.word(from)));
-        out.reply(request, request.done(cell.value(), cell.version(), new Version(term, lastChange)));
+        out.reply(
+                request, request.done(cell.value(), cell.version(), new Version(term, lastChange)));
     }
 
     @Override

@@ -72,7 +72,8 @@ final class Learning {
         long number = known.from();
         for (Order order : known.decided()) {
             if (!replica.knows(number)) {
-                Map<NodeId, Order> byReplica = answers.computeIfAbsent(number, _ -> new LinkedHashMap<>());
+                Map<NodeId, Order> byReplica =
+                        answers.computeIfAbsent(number, _ -> new LinkedHashMap<>());
                 byReplica.put(from, order);
                 long same = byReplica.values().stream().filter(order::equals).count();
                 if (same >= replica.rules.oneHonest()) {

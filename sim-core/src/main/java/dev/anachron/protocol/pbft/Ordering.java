@@ -159,7 +159,8 @@ final class Ordering {
         Votes received = votes(commit.at());
         received.commits.putIfAbsent(from, commit.digest());
         advance(commit.at(), out);
-        return Collections.frequency(received.commits.values(), commit.digest()) >= rules.oneHonest();
+        return Collections.frequency(received.commits.values(), commit.digest())
+                >= rules.oneHonest();
     }
 
     private Votes votes(Version at) {

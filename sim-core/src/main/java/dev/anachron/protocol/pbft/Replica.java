@@ -227,7 +227,9 @@ final class Replica {
             return; // this request is not executed yet
         }
         Waiting waited = waiting.remove(request.client());
-        if (waited != null && viewBegun && timer.onExecuted(request.client(), waited.sinceNanos())) {
+        if (waited != null
+                && viewBegun
+                && timer.onExecuted(request.client(), waited.sinceNanos())) {
             if (!timer.runsFor(request.client())) {
                 reasons.restartsTimer(out);
             }

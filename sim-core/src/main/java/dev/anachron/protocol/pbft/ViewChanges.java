@@ -108,7 +108,8 @@ final class ViewChanges {
                 .sorted(Comparator.reverseOrder())
                 .toList();
         int lastOfFPlusOne = replica.rules.oneHonest() - 1;
-        if (latestFirst.size() > lastOfFPlusOne && latestFirst.get(lastOfFPlusOne) > replica.view()) {
+        if (latestFirst.size() > lastOfFPlusOne
+                && latestFirst.get(lastOfFPlusOne) > replica.view()) {
             changeTo(latestFirst.get(lastOfFPlusOne), out);
         }
     }
@@ -116,7 +117,8 @@ final class ViewChanges {
     /** By replica, the latest view that it has asked for. */
     private Map<NodeId, Long> latestWanted() {
         Map<NodeId, Long> views = new LinkedHashMap<>();
-        requested.forEach((view, changes) -> changes.keySet().forEach(node -> views.put(node, view)));
+        requested.forEach(
+                (view, changes) -> changes.keySet().forEach(node -> views.put(node, view)));
         return views;
     }
 

@@ -36,8 +36,9 @@ final class Log {
     /** Whether the log has this entry, and not another one that got its version across a restart of the primary. */
     boolean has(Version entry, @Nullable Incarnation author) {
         Incarnation ownAuthor = authorAt(entry.position());
-        boolean reused =
-                ownAuthor != null && author != null && (ownAuthor.precedes(author) || author.precedes(ownAuthor));
+        boolean reused = ownAuthor != null
+                && author != null
+                && (ownAuthor.precedes(author) || author.precedes(ownAuthor));
         return has(entry) && !reused;
     }
 

@@ -150,7 +150,8 @@ final class OutsideService {
 
     List<NodeId> clientsThatWantChangesAt(Set<NodeId> backups) {
         return backups.stream()
-                .flatMap(backup -> clientsAtBackup.getOrDefault(backup, Collections.emptySet()).stream())
+                .flatMap(backup ->
+                        clientsAtBackup.getOrDefault(backup, Collections.emptySet()).stream())
                 .toList();
     }
 

@@ -17,7 +17,8 @@ final class Reasons {
 
     // Every change may need one of these reasons, so they are created once.
     private final Described awaitedBackups = new AwaitedAnswers(
-            this::backupsNeeded, to -> to.value(neededBackupsText() + " to acknowledge the change"));
+            this::backupsNeeded,
+            to -> to.value(neededBackupsText() + " to acknowledge the change"));
     private final Described degradedReason = to -> to.value(degradedText());
 
     Reasons(Replica replica) {
@@ -137,8 +138,8 @@ final class Reasons {
             case WATCHERS ->
                 out.refuses(
                         request.client(),
-                        to -> to.value(
-                                "it was a backup, which only " + watchersText() + " could promote"));
+                        to -> to.value("it was a backup, which only " + watchersText()
+                                + " could promote"));
             case OUTSIDE ->
                 refuses(
                         request.client(),

@@ -175,7 +175,8 @@ final class Supervised {
         boolean down = service.isDown(old);
         if (!missesPrimary()
                 || !(down || isCutOff())
-                || !isNextPrimary(node -> !service.isDown(node) && (down || suspecting.contains(node)))) {
+                || !isNextPrimary(
+                        node -> !service.isDown(node) && (down || suspecting.contains(node)))) {
             return;
         }
         int remaining = service.online().size() - 1;
@@ -203,7 +204,9 @@ final class Supervised {
         List<NodeId> wanting = service.clientsThatWantChangesAt(suspecting);
         if (replica.rules.outsideLog()) {
             return suspectingCount > others
-                    || (suspectingCount == others && !wanting.isEmpty() && service.isPrimaryDeserted());
+                    || (suspectingCount == others
+                            && !wanting.isEmpty()
+                            && service.isPrimaryDeserted());
         }
         Set<NodeId> served = service.clientsOfPrimarySinceSuspicion(replica.self());
         // With 'sync', a primary that is cut off is of no use even to the clients that reach it.

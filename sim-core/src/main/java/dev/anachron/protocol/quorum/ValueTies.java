@@ -44,7 +44,9 @@ final class ValueTies {
         int nextByte = 0;
         for (int i = 0; i < RANKED_BYTES; i++) {
             // All wide characters share one rank, so what follows them must not count.
-            nextByte = nextByte == WIDE_CHARACTER ? WIDE_CHARACTER : i < text.length() ? Math.min(text.charAt(i), WIDE_CHARACTER) : 0;
+            nextByte = nextByte == WIDE_CHARACTER
+                    ? WIDE_CHARACTER
+                    : i < text.length() ? Math.min(text.charAt(i), WIDE_CHARACTER) : 0;
             rank = (rank << Byte.SIZE) | nextByte;
         }
         return rank;
@@ -55,7 +57,8 @@ final class ValueTies {
         Version first = sibling.version();
         Version second = other.version();
         int byValue = 0;
-        if (isTie(first, second) && (first.epoch() - 1) / MAX_NODES == (second.epoch() - 1) / MAX_NODES) {
+        if (isTie(first, second)
+                && (first.epoch() - 1) / MAX_NODES == (second.epoch() - 1) / MAX_NODES) {
             byValue = sibling.value() instanceof Value.Int a && other.value() instanceof Value.Int b
                     ? Long.compareUnsigned(a.number(), b.number())
                     : text(sibling.value()).compareTo(text(other.value()));

@@ -63,7 +63,8 @@ final class Conflicts {
                         .filter(past -> past.time > branch.snapshot)
                         .filter(past -> past.footprint.readWhatWrote(branch.footprint))
                         .filter(past -> rules.remembersCommittedReaders())
-                        .anyMatch(in -> firstMissed.get().time <= (in.readsOnly() ? in.snapshot : in.time));
+                        .anyMatch(in ->
+                                firstMissed.get().time <= (in.readsOnly() ? in.snapshot : in.time));
         // The pivot has committed already, and so has T-out: this branch is T-in.
         // Before its commit, a transaction that has only read may still write.
         boolean readsOnly = !rules.abortsEarly() && branch.footprint.written.isEmpty();

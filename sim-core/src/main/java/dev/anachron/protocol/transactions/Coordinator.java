@@ -293,8 +293,9 @@ final class Coordinator {
             prepare(transaction, out);
             return;
         }
-        Reason abortReason =
-                transaction.participants.isEmpty() ? null : localParticipant.against(transaction.ticket);
+        Reason abortReason = transaction.participants.isEmpty()
+                ? null
+                : localParticipant.against(transaction.ticket);
         if (abortReason != null) {
             reasons.aborts(transaction, abortReason, out);
             abort(transaction, abortReason, out);

@@ -66,9 +66,11 @@ final class Held implements Outbox, Journal {
         if (message instanceof TransactionMessage ofTransaction && ofTransaction.isTentative()) {
             sender.send(to, message, immediate);
         } else {
-            sendsBindingMessage |= message instanceof TransactionMessage || message instanceof Response.Done;
-            client =
-                    message instanceof TransactionMessage ofTransaction ? ofTransaction.ticket().client() : to;
+            sendsBindingMessage |=
+                    message instanceof TransactionMessage || message instanceof Response.Done;
+            client = message instanceof TransactionMessage ofTransaction
+                    ? ofTransaction.ticket().client()
+                    : to;
             effects.add(out -> sender.send(to, message, out));
         }
     }

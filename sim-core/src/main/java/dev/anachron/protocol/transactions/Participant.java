@@ -92,8 +92,8 @@ final class Participant {
             return;
         }
         if (branch == null) {
-            branch =
-                    new Branch(new Branch.Id(clock.nowNanos(), ++branchCount), ask.ticket(), coordinator);
+            branch = new Branch(
+                    new Branch.Id(clock.nowNanos(), ++branchCount), ask.ticket(), coordinator);
             branches.put(ask.ticket(), branch);
         }
         if (branch.snapshot == Branch.NO_SNAPSHOT

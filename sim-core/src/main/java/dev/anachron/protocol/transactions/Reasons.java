@@ -114,7 +114,8 @@ final class Reasons {
     void waitsForLock(Lock wanted, Participant participant, Outbox out) {
         out.waits(
                 wanted.owner().client(),
-                to -> to.value("the lock on " + wanted.pattern() + ", " + holderText(wanted, participant)));
+                to -> to.value("the lock on " + wanted.pattern() + ", "
+                        + holderText(wanted, participant)));
     }
 
     private static String holderText(Lock wanted, Participant participant) {
@@ -128,7 +129,8 @@ final class Reasons {
             }
         }
         return "for which a transaction of "
-                + participant.locks.blockersOf(wanted.owner()).first().client().owner() + " had asked first";
+                + participant.locks.blockersOf(wanted.owner()).first().client().owner()
+                + " had asked first";
     }
 
     void waitsForDecision(Branch branch, boolean ofMajority, Outbox out) {

@@ -115,7 +115,11 @@ final class Register {
         if (ask.ballot() > vote.promised) {
             Vote promisedVote = new Vote(ask.ballot(), vote.ballot, vote.outcome);
             save(ask.ticket(), promisedVote, out);
-            wire.send(from, new Promise(ask.ticket(), ask.ballot(), promisedVote.ballot, promisedVote.outcome), out);
+            wire.send(
+                    from,
+                    new Promise(
+                            ask.ticket(), ask.ballot(), promisedVote.ballot, promisedVote.outcome),
+                    out);
         } else if (ask.ballot() < vote.promised) {
             refuse(from, out);
         }

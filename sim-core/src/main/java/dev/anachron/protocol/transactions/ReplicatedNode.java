@@ -188,12 +188,14 @@ final class ReplicatedNode implements Node {
         if (leading == null) {
             return;
         }
-        long earlierPosition = heldSteps.isEmpty() ? committedPosition : heldSteps.getLast().position;
+        long earlierPosition =
+                heldSteps.isEmpty() ? committedPosition : heldSteps.getLast().position;
         Held effects = new Held(this::send, leaders, out);
         effects.position = Long.MAX_VALUE;
         heldSteps.add(effects);
         handler.accept(leading);
-        long ownPosition = effects.needsMajority() ? log.append(effects.records(), out) : earlierPosition;
+        long ownPosition =
+                effects.needsMajority() ? log.append(effects.records(), out) : earlierPosition;
         effects.position = decided ? earlierPosition : ownPosition;
         release(out);
         if (effects.position > committedPosition && effects.client != null) {

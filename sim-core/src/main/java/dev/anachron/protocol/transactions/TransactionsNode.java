@@ -162,8 +162,10 @@ final class TransactionsNode implements Node {
     public void onTimer(Timer timer, Outbox out) {
         if (timer instanceof TransactionTimer due) {
             switch (due) {
-                case TransactionTimer.OfParticipant partTimer -> participant.onTimer(partTimer, out);
-                case TransactionTimer.OfCoordinator partTimer -> coordinator.onTimer(partTimer, out);
+                case TransactionTimer.OfParticipant partTimer ->
+                    participant.onTimer(partTimer, out);
+                case TransactionTimer.OfCoordinator partTimer ->
+                    coordinator.onTimer(partTimer, out);
             }
         }
     }
@@ -182,12 +184,14 @@ final class TransactionsNode implements Node {
             }
         }
         List<Lock> held = participant.locks.held();
-        held.stream().limit(8).forEach(lock -> fields.put(lockLabel(lock), ShownText.of(lock.owner())));
+        held.stream()
+                .limit(8)
+                .forEach(lock -> fields.put(lockLabel(lock), ShownText.of(lock.owner())));
         participant
                 .locks
                 .waiting()
-                .forEach(lock ->
-                        fields.put(ShownText.of(lock.owner()) + " waits", "for " + lockLabel(lock)));
+                .forEach(lock -> fields.put(
+                        ShownText.of(lock.owner()) + " waits", "for " + lockLabel(lock)));
         boolean inDoubt =
                 participant.branches.values().stream().anyMatch(branch -> branch.prepared);
         return new NodeState(

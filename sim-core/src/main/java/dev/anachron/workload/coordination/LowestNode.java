@@ -161,7 +161,8 @@ public final class LowestNode implements Recipe {
         }
     }
 
-    private void onQueueAnswer(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
+    private void onQueueAnswer(
+            ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
         if (asked.verb() == Verb.CREATE_NUMBERED && answer instanceof Value.Word name) {
             ownNode = name.word();
             token = changed.position();

@@ -123,8 +123,9 @@ public final class OverTime {
     /** Many faults are labelled by type, so that they need few lanes. Faults of recorded histories keep their spelling. */
     private static List<Figure.Band> bands(Run run, Function<FaultReport, Stream<Interval>> times) {
         long end = endNanos(run);
-        boolean labelByType = run.faults().stream().map(FaultReport::label).distinct().count()
-                > LANES_AT_MOST - 1;
+        boolean labelByType =
+                run.faults().stream().map(FaultReport::label).distinct().count()
+                        > LANES_AT_MOST - 1;
         List<FaultType> types =
                 run.faults().stream().map(FaultReport::type).distinct().toList();
         List<Figure.Band> bands = new ArrayList<>();
@@ -133,7 +134,8 @@ public final class OverTime {
                     types.size() > LANES_AT_MOST && types.indexOf(fault.type()) >= LANES_AT_MOST - 1
                             ? "other faults"
                             : fault.type().noun();
-            String name = labelByType || fault.label().length() > LONGEST_NAME ? type : fault.label();
+            String name =
+                    labelByType || fault.label().length() > LONGEST_NAME ? type : fault.label();
             String label = name.equals(fault.what()) ? name : Texts.capital(name);
             times.apply(fault)
                     .filter(time -> time.fromNanos() <= end)

@@ -154,7 +154,8 @@ public record VariantRows(
 
     private List<String> laneNames() {
         List<String> names = new ArrayList<>(lines.stream().map(Line::name).toList());
-        phasesWithHeading().forEach(phase -> names.add(headingLane(phase), table.heading(phase) + ":"));
+        phasesWithHeading()
+                .forEach(phase -> names.add(headingLane(phase), table.heading(phase) + ":"));
         return names;
     }
 

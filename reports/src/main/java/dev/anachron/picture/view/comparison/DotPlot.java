@@ -107,7 +107,8 @@ public final class DotPlot {
         List<Row> rows = bands.stream().map(Band::row).toList();
         List<RequestColumn> shown =
                 columns.stream().filter(column -> column.hasCells(rows)).toList();
-        return Panel.of(columns, shown, table.rows(), Frame.MARGIN + names.width(), headingStyle.size());
+        return Panel.of(
+                columns, shown, table.rows(), Frame.MARGIN + names.width(), headingStyle.size());
     }
 
     private Drawing drawing(int index) {
@@ -116,13 +117,16 @@ public final class DotPlot {
         String partLabel = parts.size() == 1 ? "" : "Part " + (index + 1) + " of " + parts.size();
         Canvas canvas = new Canvas();
         Box room = drawFrame(canvas, part, panels, partLabel);
-        double stretch =
-                Math.max(1, Math.min(MAX_STRETCH, (room.height() - headingsHeight(part)) / height(part)));
+        double stretch = Math.max(
+                1, Math.min(MAX_STRETCH, (room.height() - headingsHeight(part)) / height(part)));
         double y = room.y();
         for (List<Band> block : Grouping.by(part.stream(), Band::phase).values()) {
             y += headingsHeight(block);
             canvas.text(
-                    headingStyle, Frame.MARGIN, y - 5, table.heading(block.getFirst().phase()));
+                    headingStyle,
+                    Frame.MARGIN,
+                    y - 5,
+                    table.heading(block.getFirst().phase()));
             y = drawBlock(canvas, block, panels, y, stretch);
         }
         for (Panel panel : panels) {
@@ -146,14 +150,14 @@ public final class DotPlot {
         TextStyle look = TextStyle.plain(
                 Math.floor(headingStyle.size() * Math.min(1, width / longestWord)), true);
         // Headings wrap early, so that neighbours do not read as one.
-        double line =
-                Math.max(width - Panel.GAP / 2, longestWord * look.size() / headingStyle.size() + 0.01);
+        double line = Math.max(
+                width - Panel.GAP / 2, longestWord * look.size() / headingStyle.size() + 0.01);
         for (Panel panel : panels) {
             String words = panel.column().heading(table);
             top = Math.max(top, Frame.write(canvas, words, look, panel.left(), title, line));
         }
-        double footer =
-                frame.drawFooter(canvas, notes.harm(bands), notes.reading(bands, panels), partLabel);
+        double footer = frame.drawFooter(
+                canvas, notes.harm(bands), notes.reading(bands, panels), partLabel);
         return new Box(Frame.MARGIN, top + 2, Frame.ROOM, footer - Panel.AXIS - top - 2);
     }
 

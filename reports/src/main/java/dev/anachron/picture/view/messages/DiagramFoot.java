@@ -41,11 +41,14 @@ public final class DiagramFoot {
                 String sentence = LaneNotes.sentence(sameReasons);
                 if (pictures.size() > 1
                         && pictures.stream()
-                                .allMatch(diagramPicture -> hasSameWait(diagramPicture, sameReasons))) {
+                                .allMatch(diagramPicture ->
+                                        hasSameWait(diagramPicture, sameReasons))) {
                     continue; // a wait that all diagrams share explains no difference
                 } else if (!sentences.contains(sentence)) {
                     sentences.add(sentence);
-                    footnotes.getLast().add((numbered ? "(" + sentences.size() + ") " : "") + sentence);
+                    footnotes
+                            .getLast()
+                            .add((numbered ? "(" + sentences.size() + ") " : "") + sentence);
                 }
                 notes.getLast().put(sentences.indexOf(sentence) + 1, sameReasons);
             }
@@ -71,7 +74,8 @@ public final class DiagramFoot {
 
     /** Writes footnotes and legend, and returns their lower end. For a step of a reveal, the list has each diagram's last moment; otherwise it is empty. */
     public double write(Canvas canvas, double width, double top, List<Long> stepNanos) {
-        Canvas sheet = stepNanos.isEmpty() ? canvas : new Canvas(); // footnotes would spoil a reveal
+        Canvas sheet =
+                stepNanos.isEmpty() ? canvas : new Canvas(); // footnotes would spoil a reveal
         double column = (width + DiagramRow.GAP) / pictures.size();
         double bottom = top;
         for (int i = 0; numbered && i < pictures.size(); i++) {

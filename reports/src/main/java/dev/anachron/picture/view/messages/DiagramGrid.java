@@ -137,7 +137,8 @@ final class DiagramGrid {
     private void leaveRoom(Arrow arrow, String label) {
         boolean reply = diagram.isReply(arrow);
         double askedRow = lanes.row(reply ? arrow.from() : arrow.to());
-        double row = askedRow + Math.signum(lanes.row(reply ? arrow.to() : arrow.from()) - askedRow) / 2;
+        double row =
+                askedRow + Math.signum(lanes.row(reply ? arrow.to() : arrow.from()) - askedRow) / 2;
         long beforeNanos = picture.time.fromNanos();
         long afterNanos = picture.time.toNanos();
         for (Arrow other : diagram.arrows()) {

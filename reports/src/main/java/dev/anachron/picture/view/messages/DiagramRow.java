@@ -105,7 +105,8 @@ public final class DiagramRow {
         double perPoint = 1 / (DiagramGrid.SMALL.size() * points);
         List<Double> fitting = IntStream.rangeClosed(1, LARGEST_POINTS)
                 .mapToObj(size -> size * perPoint)
-                .filter(factor -> !crowded && factor > 1 && leastHeight() * factor <= halfBox.height())
+                .filter(factor ->
+                        !crowded && factor > 1 && leastHeight() * factor <= halfBox.height())
                 .toList();
         List<Flaws> unscaledFlaws = fitting.isEmpty() ? List.of() : flaws(halfBox, 1);
         double best = 1;

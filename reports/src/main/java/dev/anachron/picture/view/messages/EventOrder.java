@@ -16,7 +16,8 @@ final class EventOrder {
     private static final long PAUSE_NANOS = SimTime.millis(20);
 
     /** The factors for the gaps, tried in turn until the diagram fits its width. */
-    private static final List<Double> GAP_FACTORS = List.of(2.5, 1.8, 1.3, 1.0, 0.85, 0.7, 0.45, 0.2);
+    private static final List<Double> GAP_FACTORS =
+            List.of(2.5, 1.8, 1.3, 1.0, 0.85, 0.7, 0.45, 0.2);
 
     private final NavigableMap<Long, List<Gap>> gaps = new TreeMap<>();
     private final NavigableMap<Long, Double> places = new TreeMap<>();
@@ -46,7 +47,8 @@ final class EventOrder {
     void place(double left, double right) {
         for (double share : GAP_FACTORS) {
             places.clear();
-            gaps.forEach((nanos, gapsBefore) -> places.put(nanos, leastX(nanos, gapsBefore, share)));
+            gaps.forEach(
+                    (nanos, gapsBefore) -> places.put(nanos, leastX(nanos, gapsBefore, share)));
             if (places.lastEntry().getValue() <= right - left) {
                 break;
             }

@@ -93,7 +93,9 @@ final class StepCanvas {
                 canvas.add(Mark.Dots.cross(paint, 9, line.at(1)));
             }
         } else if (isOpeningMessage || arrow.sentNanos() < untilNanos) {
-            double share = isOpeningMessage ? 1 : (visibleEdgeX - line.x()) / Math.max(1, line.endX() - line.x());
+            double share = isOpeningMessage
+                    ? 1
+                    : (visibleEdgeX - line.x()) / Math.max(1, line.endX() - line.x());
             Position tip = line.at(Math.min(isOpeningMessage ? 1 : 0.8, share));
             canvas.line(colour, Pen.OUTLINE, Segment.between(line.at(0), tip));
             return Optional.of(tip);

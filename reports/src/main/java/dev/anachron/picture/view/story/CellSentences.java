@@ -228,6 +228,7 @@ final class CellSentences {
     private static String others(TransactionStepClaim stepClaim) {
         return stepClaim.others().isEmpty()
                 ? "another"
-                : Enumerations.first(3, stepClaim.others().stream().map(Named::name).toList());
+                : Enumerations.first(
+                        3, stepClaim.others().stream().map(Named::name).toList());
     }
 }

@@ -147,7 +147,10 @@ public final class HistoryDiagram {
                             : operation.isRead() ? Role.READ : Role.WRITE;
             double from = x.applyAsDouble(begin(operation));
             Box bar = new Box(
-                    from, y(row(operation)) - BAR_HEIGHT / 2, x.applyAsDouble(end(operation)) - from, BAR_HEIGHT);
+                    from,
+                    y(row(operation)) - BAR_HEIGHT / 2,
+                    x.applyAsDouble(end(operation)) - from,
+                    BAR_HEIGHT);
             canvas.box(new Style.Paint(role, Pen.FAINT), bar, text(operation));
             canvas.box(role, Pen.THIN, bar);
             canvas.text(LABEL, from + 2, bar.y() - 9, label(operation));
@@ -156,12 +159,14 @@ public final class HistoryDiagram {
             drawOrder(canvas, order, x);
         }
         List<String> legend = TextWidth.lines(legend(), LEGEND, width, 5);
-        double bottom = canvas.textLines(LEGEND, 0, LANE_HEIGHT * rows.size(), VersionGrid.LINE, legend);
+        double bottom =
+                canvas.textLines(LEGEND, 0, LANE_HEIGHT * rows.size(), VersionGrid.LINE, legend);
         String description = legend()
                 + operations.stream()
                         .map(operation -> " " + text(operation) + ".")
                         .collect(Collectors.joining());
-        return canvas.drawing(new Style.Classes(classes), width, bottom + BAR_HEIGHT, "", description);
+        return canvas.drawing(
+                new Style.Classes(classes), width, bottom + BAR_HEIGHT, "", description);
     }
 
     /** A linearization point lies after the calls of all earlier operations, and before the answers to all later ones. */

@@ -60,7 +60,9 @@ final class LogMoments {
             case ReplicationClaim.Made _ -> story.has(Forgot.class) ? RANK_NOT_SHOWN : 2;
             case ReplicationClaim.InPlace _ -> 3;
             case ReplicationClaim.Gone _ ->
-                story.first(ReplicationClaim.Gone.class).equals(Optional.of(step)) ? 3 : RANK_NOT_SHOWN;
+                story.first(ReplicationClaim.Gone.class).equals(Optional.of(step))
+                        ? 3
+                        : RANK_NOT_SHOWN;
             case Path.Messages _ ->
                 story.first(Path.Messages.class).equals(Optional.of(step)) ? 4 : RANK_NOT_SHOWN;
             case EventClaim.Stated stated ->

@@ -71,7 +71,8 @@ final class Schedule {
         this.story = story;
         this.distributed = new Claims(story)
                 .all(TransactionStepClaim.class)
-                .filter(stepClaim -> stepClaim.entry().is(Voted.class) || stepClaim.entry().is(Applied.class))
+                .filter(stepClaim ->
+                        stepClaim.entry().is(Voted.class) || stepClaim.entry().is(Applied.class))
                 .map(TransactionStepClaim::who)
                 .findFirst()
                 .orElse(null);

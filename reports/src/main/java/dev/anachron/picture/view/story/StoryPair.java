@@ -122,7 +122,8 @@ public sealed interface StoryPair {
             List<States> states =
                     List.of(two.failure().run().states(), two.cure().run().states());
             return Stream.of(0, 1)
-                    .map(i -> new OutageDiagram(scenes.get(i), states.get(i), width, maxRowHeight, scenes))
+                    .map(i -> new OutageDiagram(
+                            scenes.get(i), states.get(i), width, maxRowHeight, scenes))
                     .map(diagram -> diagram.draw("diagram wide"))
                     .toList();
         }

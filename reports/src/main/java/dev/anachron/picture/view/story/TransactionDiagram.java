@@ -67,14 +67,16 @@ final class TransactionDiagram {
 
     Drawing wide(double width, double row) {
         double cycleBottom = drawCycleIfAny(width - CYCLE_WIDTH, 0, row);
-        double height =
-                new Schedule(canvas, narrator, story, width - (cycleBottom > 0 ? CYCLE_WIDTH + 30 : 2)).draw(row);
+        double height = new Schedule(
+                        canvas, narrator, story, width - (cycleBottom > 0 ? CYCLE_WIDTH + 30 : 2))
+                .draw(row);
         return drawing("diagram wide", width, Math.max(cycleBottom, height));
     }
 
     private Drawing narrow() {
         double height = new Schedule(canvas, narrator, story, StoryDiagram.NARROW).draw(ROW_HEIGHT);
-        return drawing("diagram narrow", StoryDiagram.NARROW, drawCycleIfAny(0, height + 8, ROW_HEIGHT));
+        return drawing(
+                "diagram narrow", StoryDiagram.NARROW, drawCycleIfAny(0, height + 8, ROW_HEIGHT));
     }
 
     private Drawing drawing(String classes, double width, double height) {
@@ -111,7 +113,8 @@ final class TransactionDiagram {
             canvas.text(HEAD, Anchor.MIDDLE, x, y + 6, link.name());
             TextStyle look = TextStyle.of(
                     14, true, link.role() == Role.VIOLATION ? Role.VIOLATION : Role.MARK);
-            canvas.cutText(look, Anchor.START, x + 16, y + step / 2 + 5, link.label(), CYCLE_WIDTH - 64);
+            canvas.cutText(
+                    look, Anchor.START, x + 16, y + step / 2 + 5, link.label(), CYCLE_WIDTH - 64);
             double turn = y + step * 0.7;
             List<Segment> lines = i + 1 < links.size()
                     ? List.of(new Segment(x, y + RADIUS, x, y + step - RADIUS))

@@ -283,7 +283,8 @@ final class VersionRows {
     }
 
     private VersionRow gone(Claim claim, List<NodeId> nodes, String cellText) {
-        return row(claim, Role.VIOLATION, nodes, node -> new Cell(node, Role.VIOLATION, cellText, ""));
+        return row(
+                claim, Role.VIOLATION, nodes, node -> new Cell(node, Role.VIOLATION, cellText, ""));
     }
 
     private VersionRow message(Claim claim, @Nullable Arrow arrow) {

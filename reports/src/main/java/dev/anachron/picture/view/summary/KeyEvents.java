@@ -73,7 +73,8 @@ record KeyEvents(
                 .sorted(Comparator.comparingLong(DrawnOperation::invokedNanos))
                 .toList();
         KeyEvents all = new KeyEvents(records, subject, claims, inOrder, messages);
-        boolean fits = calls.size() <= Panels.AT_MOST || (calls.size() <= MAX_OPERATIONS_TO_TRY && Panels.fit(all));
+        boolean fits = calls.size() <= Panels.AT_MOST
+                || (calls.size() <= MAX_OPERATIONS_TO_TRY && Panels.fit(all));
         return fits ? all : new KeyEvents(records, subject, claims, all.deciding(named), messages);
     }
 

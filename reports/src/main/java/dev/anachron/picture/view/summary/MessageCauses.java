@@ -53,7 +53,8 @@ final class MessageCauses {
                 Comparator.comparingLong(Arrow::sentNanos));
         log.completions.forEach((operation, input) -> {
             operationByInput.put(input, operation);
-            delivery(input).ifPresent(answer -> operationByInput.put(answer.sent().cause(), operation));
+            delivery(input)
+                    .ifPresent(answer -> operationByInput.put(answer.sent().cause(), operation));
         });
         operationByInput.remove(TraceEvent.NO_INPUT);
     }

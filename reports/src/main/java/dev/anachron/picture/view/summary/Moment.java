@@ -60,7 +60,8 @@ record Moment(
     /** Joins two moments in one panel, with the caption of the error, or else of the more important one. */
     Moment with(Moment other) {
         Moment heavier = weight.compareTo(other.weight) >= 0 ? this : other;
-        Moment captioned = cry.isEmpty() == other.cry.isEmpty() ? heavier : cry.isEmpty() ? other : this;
+        Moment captioned =
+                cry.isEmpty() == other.cry.isEmpty() ? heavier : cry.isEmpty() ? other : this;
         boolean both = !who.isEmpty() && !other.who.isEmpty();
         return new Moment(
                 Math.min(from, other.from),

@@ -63,8 +63,8 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
         Set<Integer> otherSide = Lanes.cutFrom(grip, nodes.getFirst());
         otherSide.retainAll(parties);
         if (nodes.stream()
-                .anyMatch(node ->
-                        !otherSide.contains(node) && !Lanes.cutFrom(grip, node).containsAll(otherSide))) {
+                .anyMatch(node -> !otherSide.contains(node)
+                        && !Lanes.cutFrom(grip, node).containsAll(otherSide))) {
             return Set.of();
         }
         for (int client : parties) {
@@ -82,7 +82,8 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
             }
         }
         Set<Integer> beyond = new TreeSet<>(parties);
-        beyond.removeIf(party -> otherSide.contains(party) == otherSide.contains(parties.getFirst()));
+        beyond.removeIf(
+                party -> otherSide.contains(party) == otherSide.contains(parties.getFirst()));
         return Collections.unmodifiableSet(beyond);
     }
 }

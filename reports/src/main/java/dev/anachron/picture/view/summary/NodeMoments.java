@@ -93,8 +93,8 @@ final class NodeMoments {
                     .findFirst()
                     .map(elected -> "takes over without " + Captions.name(elected.change()))
                     .orElse(beginsToLead(role) + " leader");
-            moments.add(
-                    actionMoment(noted.atNanos(), noted.cause(), names(List.of(noted.node())) + " " + does));
+            moments.add(actionMoment(
+                    noted.atNanos(), noted.cause(), names(List.of(noted.node())) + " " + does));
         }
     }
 
@@ -136,7 +136,11 @@ final class NodeMoments {
         long endNanos = records.film().endNanos();
         String inTheEnd = new Captions(keyEvents).lost(write);
         moments.add(loss.map(moment -> new Moment(
-                        moment.from(), moment.to(), Weight.PROOF, moment.caption() + ":", errorWords))
+                        moment.from(),
+                        moment.to(),
+                        Weight.PROOF,
+                        moment.caption() + ":",
+                        errorWords))
                 .orElse(new Moment(endNanos, endNanos, Weight.PROOF, inTheEnd, errorWords)));
     }
 

@@ -78,7 +78,8 @@ public final class Paints {
             return;
         }
         Mark.Simple shape = mark instanceof Mark.Lines lines ? outline(lines) : mark;
-        PAINTS_BY_STYLE.getOrDefault(mark.style(), List.of())
+        PAINTS_BY_STYLE
+                .getOrDefault(mark.style(), List.of())
                 .forEach(paint -> marks.add(Marks.styled(shape, paint)));
     }
 

@@ -135,7 +135,8 @@ final class Panels {
         }
         long answerNanos = flightNanos(keyEvents, keyEvents.messages().answer(call));
         if (call.locks()) {
-            return List.of(new Moment(to - answerNanos, to + answerNanos, weight, captions.of(call), errorWords));
+            return List.of(new Moment(
+                    to - answerNanos, to + answerNanos, weight, captions.of(call), errorWords));
         }
         Optional<Arrow> lastAttempt = keyEvents.messages().lastAttempt(call);
         Optional<Long> retry =
@@ -151,7 +152,8 @@ final class Panels {
         Optional<Arrow> first = keyEvents.messages().requests(call).stream().findFirst();
         long requestNanos = flightNanos(keyEvents, first);
         Weight startWeight = wrong ? Weight.DECISION : Weight.STEP;
-        Moment start = new Moment(from, from + requestNanos + NEAR, startWeight, captions.asking(call), "");
+        Moment start = new Moment(
+                from, from + requestNanos + NEAR, startWeight, captions.asking(call), "");
         boolean endsAfterError =
                 keyEvents.wrong().filter(error -> error.returnedNanos() < to).isPresent();
         if (weight != Weight.PROOF && endsAfterError) {

@@ -67,7 +67,8 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
         BitSet faultPixels = new BitSet();
         for (Film.Fault fault : faults) {
             // Stripes that touch would look like one fault, so the later one is set lower.
-            boolean free = upperRowPixels.get(from(fault), to(fault) + STRIPE_SPACING).isEmpty();
+            boolean free =
+                    upperRowPixels.get(from(fault), to(fault) + STRIPE_SPACING).isEmpty();
             if (free) {
                 upperRowPixels.set(from(fault), to(fault) + STRIPE_SPACING);
             }
@@ -85,8 +86,8 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
             return;
         }
         // Faults that overlap share a label, since it is above all of them.
-        Map<Integer, List<Film.Fault>> byStart =
-                Grouping.by(faults.stream(), fault -> faultPixels.previousClearBit(from(fault)) + 1);
+        Map<Integer, List<Film.Fault>> byStart = Grouping.by(
+                faults.stream(), fault -> faultPixels.previousClearBit(from(fault)) + 1);
         byStart.forEach((start, overlapping) -> {
             int end = faultPixels.nextClearBit(start);
             List<FaultType> types =

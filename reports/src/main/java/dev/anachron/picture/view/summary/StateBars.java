@@ -81,7 +81,12 @@ final class StateBars {
         }
     }
 
-    StateBars(KeyEvents keyEvents, Canvas canvas, BrokenTimeAxis axis, Lanes lanes, double halfHeight) {
+    StateBars(
+            KeyEvents keyEvents,
+            Canvas canvas,
+            BrokenTimeAxis axis,
+            Lanes lanes,
+            double halfHeight) {
         this.records = keyEvents.records();
         this.keyEvents = keyEvents;
         this.canvas = canvas;
@@ -133,7 +138,8 @@ final class StateBars {
     }
 
     private void box(int party, Style style, double from, double to, String title) {
-        Box box = new Box(from, lanes.y(party) - halfHeight, Math.max(1, to - from), 2 * halfHeight);
+        Box box =
+                new Box(from, lanes.y(party) - halfHeight, Math.max(1, to - from), 2 * halfHeight);
         covered.computeIfAbsent(party, _ -> new ArrayList<>()).add(box);
         canvas.box(style, box, title);
         canvas.keepClear(box);
@@ -207,7 +213,8 @@ final class StateBars {
             boolean stopped = isStopped(party, from, changeNanos.get(next));
             while (next + 1 < changeNanos.size()
                     && stopped == isStopped(party, changeNanos.get(next), changeNanos.get(next + 1))
-                    && state.equals(state(party, held, changeNanos.get(next), changeNanos.get(next + 1)))) {
+                    && state.equals(
+                            state(party, held, changeNanos.get(next), changeNanos.get(next + 1)))) {
                 next++;
             }
             if (state.standing() != Standing.NONE) {
@@ -263,9 +270,11 @@ final class StateBars {
 
     private SortedSet<Long> stateChanges(Panel panel, int party, List<Held> held) {
         SortedSet<Long> changeNanos = new TreeSet<>(List.of(panel.fromNanos(), panel.toNanos()));
-        held.forEach(holding -> changeNanos.addAll(List.of(holding.fromNanos(), holding.toNanos())));
+        held.forEach(
+                holding -> changeNanos.addAll(List.of(holding.fromNanos(), holding.toNanos())));
         missing(party)
-                .ifPresent(copy -> changeNanos.addAll(List.of(copy.atNanos(), copy.appendedNanos())));
+                .ifPresent(
+                        copy -> changeNanos.addAll(List.of(copy.atNanos(), copy.appendedNanos())));
         keyEvents.subject().feats().forEach(feat -> changeNanos.add(feat.atNanos()));
         for (Film.Reign reign : records.reigns(party)) {
             changeNanos.addAll(List.of(reign.fromNanos(), reign.toNanos(), reign.outvotedNanos()));

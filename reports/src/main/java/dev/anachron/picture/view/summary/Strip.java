@@ -72,8 +72,8 @@ final class Strip {
         // A client that only reads at the end would make the run seem empty.
         boolean busy = !storyCalls.isEmpty()
                 && records.calls().stream()
-                                .filter(operation ->
-                                        operation.client() == storyCalls.getFirst().client())
+                                .filter(operation -> operation.client()
+                                        == storyCalls.getFirst().client())
                                 .count()
                         > FEW_OPERATIONS;
         List<DrawnOperation> all = busy ? storyCalls.subList(0, 1) : records.calls();
@@ -197,7 +197,10 @@ final class Strip {
                 : wait.refused() ? "failed" : "no result";
         double half = Styles.BOLD.width(text) / 2 + 5;
         boolean inside = to - from > 2 * half;
-        canvas.box(Styles.WRONG, new Box(from, bottom - ANSWERS_HEIGHT, to - from, ANSWERS_HEIGHT), "");
+        canvas.box(
+                Styles.WRONG,
+                new Box(from, bottom - ANSWERS_HEIGHT, to - from, ANSWERS_HEIGHT),
+                "");
         double middle = inside ? (from + to) / 2 : to + half > right ? from - half : to + half;
         TextStyle look = inside ? Styles.INVERSE : Styles.BOLD.and(Styles.ERROR);
         canvas.text(look, Anchor.MIDDLE, middle, bottom - 4.5, text);

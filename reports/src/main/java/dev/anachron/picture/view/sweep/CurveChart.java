@@ -66,8 +66,10 @@ final class CurveChart {
 
     /** One curve against another. Lines join the values of the setting, and notes name them. */
     Figure tradeOff(Curve vertical, Curve horizontal) {
-        Axis.Numbers x = SweepAxes.of(horizontal.quantity(), horizontal.estimates(), horizontal.estimates());
-        Axis.Numbers y = SweepAxes.of(vertical.quantity(), vertical.estimates(), vertical.estimates());
+        Axis.Numbers x =
+                SweepAxes.of(horizontal.quantity(), horizontal.estimates(), horizontal.estimates());
+        Axis.Numbers y =
+                SweepAxes.of(vertical.quantity(), vertical.estimates(), vertical.estimates());
         Map<Tally, Estimate> horizontalByTally = horizontal.estimates().stream()
                 .collect(Collectors.toMap(Estimate::tally, other -> other));
         Function<Estimate, Estimate> other =
@@ -83,7 +85,8 @@ final class CurveChart {
                     end -> new Vertex(SweepAxes.place(end, x), height));
             if ((vertical.estimates().size() <= NOTES_AT_MOST || estimate.equals(line.getLast()))
                     && (setting.isEmpty()
-                            || notedPositions.add(other.apply(estimate).text() + estimate.text()))) {
+                            || notedPositions.add(
+                                    other.apply(estimate).text() + estimate.text()))) {
                 notes.put(
                         estimate,
                         setting.map(factor -> factor.value(estimate.cell())).orElse(name));

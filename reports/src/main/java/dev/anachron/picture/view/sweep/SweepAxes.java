@@ -106,9 +106,10 @@ final class SweepAxes {
             Quantity quantity, List<Estimate> drawn, List<Estimate> all, double logRatio) {
         String label = quantity.label() + basisSuffix(quantity, drawn);
         boolean share = quantity.unit().equals("%");
-        DoubleSummaryStatistics values = finiteStats(all, amount -> DoubleStream.of(amount.value()));
-        DoubleSummaryStatistics range =
-                finiteStats(all, amount -> DoubleStream.of(amount.low(), amount.value(), amount.high()));
+        DoubleSummaryStatistics values =
+                finiteStats(all, amount -> DoubleStream.of(amount.value()));
+        DoubleSummaryStatistics range = finiteStats(
+                all, amount -> DoubleStream.of(amount.low(), amount.value(), amount.high()));
         if (share && quantity.moreIsBetter() && values.getCount() > 0 && values.getMin() > 80) {
             return axisAround(label, "%", false, Math.min(99.9, range.getMin()), 100);
         }

@@ -166,8 +166,10 @@ public final class SweepCharts {
         Map<String, List<Estimate>> all = new LinkedHashMap<>();
         for (Curve curve : curves) {
             String clients = curve.quantity().clients();
-            String clientsSuffix = curves.size() == 1 ? "" : clients.isEmpty() ? "all" : "@" + clients;
-            curve.lines().forEach((name, line) -> all.put(Texts.joined(" ", name, clientsSuffix), line));
+            String clientsSuffix =
+                    curves.size() == 1 ? "" : clients.isEmpty() ? "all" : "@" + clients;
+            curve.lines()
+                    .forEach((name, line) -> all.put(Texts.joined(" ", name, clientsSuffix), line));
         }
         return all;
     }
@@ -201,7 +203,8 @@ public final class SweepCharts {
             List<Estimate> drawn,
             Map<String, List<Estimate>> lines,
             Function<CurveChart, Figure> draw) {
-        int linesPerChart = summary.variables().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
+        int linesPerChart =
+                summary.variables().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
         int parts = Math.ceilDiv(lines.size(), linesPerChart);
         int size = Math.ceilDiv(lines.size(), parts);
         for (int part = 0; part < Math.min(parts, PARTS_AT_MOST); part++) {
@@ -225,7 +228,8 @@ public final class SweepCharts {
                             ? "A p99 needs 100 requests; “max” marks the slowest request"
                             : "",
                     warnings(summary));
-            Figure.Heading heading = new Figure.Heading(title, subtitle, title + " " + subtitle, "");
+            Figure.Heading heading =
+                    new Figure.Heading(title, subtitle, title + " " + subtitle, "");
             Figure chart =
                     draw.apply(new CurveChart(heading, summary.variables().axis(), linesOfPart));
             charts.put(part == 0 ? name : name + "-" + (part + 1), chart);

@@ -112,7 +112,10 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
             double middle = (place.from() + place.to()) / 2;
             drawBar(operation, place, colour);
             Pointer.draw(
-                    canvas, highlights, operation, new Position(middle, place.y() - BAR_HEIGHT / 2 - 4));
+                    canvas,
+                    highlights,
+                    operation,
+                    new Position(middle, place.y() - BAR_HEIGHT / 2 - 4));
             double below = place.y() + BAR_HEIGHT / 2 + 13;
             canvas.optionalText(
                     Styles.VALUE.and(colour), Anchor.MIDDLE, middle, below, value(operation));

@@ -29,7 +29,8 @@ public final class CloseUp {
         long atNanos = focus.atNanos();
         long to = wrong == null ? atNanos : Math.min(wrong.returnedNanos(), atNanos + MARGIN_NANOS);
         Operation missedEarlier = focus.missed();
-        boolean near = missedEarlier != null && atNanos - missedEarlier.invokedNanos() <= LONGEST_NANOS;
+        boolean near =
+                missedEarlier != null && atNanos - missedEarlier.invokedNanos() <= LONGEST_NANOS;
         long from = near && missedEarlier != null ? missedEarlier.invokedNanos() : atNanos;
         return new TimeSpan(Math.min(from, to), to).widened(MARGIN_NANOS, runNanos);
     }

@@ -122,10 +122,16 @@ public final class OperationTimeline {
         double locksTop = top + leaderNodes.size() * LEADER_ROW;
         double lanesTop = locksTop + locks.size() * LEADER_ROW + GAP;
         CloseLanes close = new CloseLanes(canvas, scale, highlights);
-        double bottom = lanesTop + (isCloseUp ? close.height(lanes) : lanes.size() * WholeLanes.HEIGHT);
+        double bottom =
+                lanesTop + (isCloseUp ? close.height(lanes) : lanes.size() * WholeLanes.HEIGHT);
 
         if (hiddenClients > 0) {
-            canvas.text(Styles.TICK, Anchor.END, LEFT - 10, bottom + 19, "+ " + hiddenClients + " clients");
+            canvas.text(
+                    Styles.TICK,
+                    Anchor.END,
+                    LEFT - 10,
+                    bottom + 19,
+                    "+ " + hiddenClients + " clients");
         }
         drawFaults(bottom);
         drawAxis(top, bottom);

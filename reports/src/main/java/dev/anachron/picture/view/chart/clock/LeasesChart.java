@@ -211,7 +211,8 @@ public final class LeasesChart extends Chart {
     private static Held held(Leased leased, NodeState.Lease lease, Clocks clocks) {
         boolean wall = lease.byWallClock();
         long at = leased.atNanos();
-        long remainingNanos = Math.max(0, lease.untilNanos() - clocks.shown(leased.node(), wall, at));
+        long remainingNanos =
+                Math.max(0, lease.untilNanos() - clocks.shown(leased.node(), wall, at));
         long believedEndNanos = clocks.whenShows(leased.node(), wall, lease.untilNanos(), at);
         return new Held(at, SimTime.plus(at, remainingNanos), believedEndNanos);
     }

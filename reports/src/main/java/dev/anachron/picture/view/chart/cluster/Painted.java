@@ -70,7 +70,8 @@ final class Painted {
         List<Operation> history = judged.operations();
         if (all.size() <= CLIENTS_AT_MOST) {
             return all.stream()
-                    .sorted(Comparator.comparingInt(client -> busiestNodeNumber(client, judged, history)))
+                    .sorted(Comparator.comparingInt(
+                            client -> busiestNodeNumber(client, judged, history)))
                     .toList();
         }
         return judged.shown().stream()
@@ -166,7 +167,8 @@ final class Painted {
         }
     }
 
-    private void link(double middleX, NodeId node, NodeId other, SortedMap<Gripped, Boolean> isCutByLink) {
+    private void link(
+            double middleX, NodeId node, NodeId other, SortedMap<Gripped, Boolean> isCutByLink) {
         Boolean forth = isCutByLink.get(new Gripped(node, other, true));
         Boolean back = isCutByLink.get(new Gripped(other, node, true));
         Link link = new Link(at(middleX, node), at(middleX, other));
@@ -196,7 +198,8 @@ final class Painted {
                 cells("does not run", Role.FAULT, Ring.NODE, downNodes),
                 cells("client", Role.PLAIN, Ring.CLIENT, clientCells),
                 new Series.Points("message between nodes", Role.FAINT, Shape.DIAMOND, nodeMessages),
-                new Series.Points("message with a client", Role.PLAIN, Shape.DIAMOND, clientMessages));
+                new Series.Points(
+                        "message with a client", Role.PLAIN, Shape.DIAMOND, clientMessages));
     }
 
     private static Series cells(String name, Role role, Vertex size, List<Cell> cells) {

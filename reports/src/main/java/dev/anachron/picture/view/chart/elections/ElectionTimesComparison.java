@@ -89,7 +89,8 @@ public final class ElectionTimesComparison extends Comparison {
         List<Curve> shown = curves.stream()
                 .filter(curve -> !zoomed || curve.millis().getFirst() < NEAR_MILLIS)
                 .toList();
-        boolean repeatsWhole = zoomed && curves.stream().allMatch(curve -> curve.last() < NEAR_MILLIS);
+        boolean repeatsWhole =
+                zoomed && curves.stream().allMatch(curve -> curve.last() < NEAR_MILLIS);
         if (shown.isEmpty() || repeatsWhole) {
             return Optional.empty();
         }

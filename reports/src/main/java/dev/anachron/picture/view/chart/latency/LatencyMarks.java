@@ -100,22 +100,25 @@ public record LatencyMarks(
         return OverTime.band(caption, judged, x, y, series(groupNames, x, y, withTexts));
     }
 
-    private List<Series> series(List<String> groupNames, Axis.Numbers x, Axis y, boolean withTexts) {
-        Set<Integer> lost = Stream.concat(lostWrites(groupNames).stream(), lostUpdates(groupNames).stream())
+    private List<Series> series(
+            List<String> groupNames, Axis.Numbers x, Axis y, boolean withTexts) {
+        Set<Integer> lost = Stream.concat(
+                        lostWrites(groupNames).stream(), lostUpdates(groupNames).stream())
                 .map(Operation::id)
                 .collect(Collectors.toSet());
         Set<Integer> violatingIds = new HashSet<>(OverTime.violating(judged));
         violatingIds.removeAll(lost);
         Function<Stream<Operation>, List<Series.Point>> marks = requests -> Thinning.visible(
-                requests.map(request ->
-                                point(request, x, true, withTexts && violatingIds.contains(request.id())))
+                requests.map(request -> point(
+                                request, x, true, withTexts && violatingIds.contains(request.id())))
                         .toList(),
                 x,
                 y);
         boolean large = Thinning.areFew(variants);
         List<Series.Points> dots = new ArrayList<>();
         // The empty lane gives all variants the same axis.
-        List<Series> noAnswerLane = new ArrayList<>(anyMissing() ? List.of(Series.Rug.EMPTY) : List.of());
+        List<Series> noAnswerLane =
+                new ArrayList<>(anyMissing() ? List.of(Series.Rug.EMPTY) : List.of());
         for (String group : groupNames) {
             String name = groups.names().size() > 1 ? group : "request";
             Role role = groups.colour(group, Role.READ);
@@ -128,15 +131,17 @@ public record LatencyMarks(
                     .flatMap(account -> withoutResult(account).stream())
                     .map(request -> OverTime.inside(x, request.invokedNanos()))
                     .toList();
-            noAnswerLane.addAll(Series.withMarks(new Series.Rug(name, role, Series.Edge.TOP, sent)));
+            noAnswerLane.addAll(
+                    Series.withMarks(new Series.Rug(name, role, Series.Edge.TOP, sent)));
         }
-        List<Series.Point> violating =
-                marks.apply(answered(groupNames).filter(answer -> violatingIds.contains(answer.id())));
+        List<Series.Point> violating = marks.apply(
+                answered(groupNames).filter(answer -> violatingIds.contains(answer.id())));
         List<Series.Point> lostPoints =
                 marks.apply(answered(groupNames).filter(answer -> lost.contains(answer.id())));
         List<Series> harm = Series.withMarks(
                 new Series.Points(OverTime.VIOLATING, Role.VIOLATION, Shape.DIAMOND, violating),
-                new Series.Points("acknowledged, then lost", Role.VIOLATION, Shape.CROSS, lostPoints));
+                new Series.Points(
+                        "acknowledged, then lost", Role.VIOLATION, Shape.CROSS, lostPoints));
         return Stream.of(
                         Series.withMarks(waits(groupNames, x)),
                         Thinning.interleaved(dots, x),
@@ -183,12 +188,15 @@ public record LatencyMarks(
 
     /** {@code 516 of 4,416 unanswered, 3 refused}. */
     private String counts(List<String> groupNames) {
-        long sent = accountsOf(groupNames).mapToLong(account -> account.sent().count()).sum();
+        long sent = accountsOf(groupNames)
+                .mapToLong(account -> account.sent().count())
+                .sum();
         long unanswered = accountsOf(groupNames)
                 .mapToLong(account -> account.unanswered().size())
                 .sum();
-        long refused =
-                accountsOf(groupNames).mapToLong(account -> account.refused().size()).sum();
+        long refused = accountsOf(groupNames)
+                .mapToLong(account -> account.refused().size())
+                .sum();
         String verb = kind == OperationKind.TRANSACTION ? " aborted" : " refused";
         if (unanswered + refused == 0) {
             return sent == 0
@@ -203,7 +211,9 @@ public record LatencyMarks(
 
     /** A suffix that counts the requests which were still waiting at the end, if they are over a tenth and so leave a gap in the plot. */
     private String pending(List<String> groupNames) {
-        long sent = accountsOf(groupNames).mapToLong(account -> account.sent().count()).sum();
+        long sent = accountsOf(groupNames)
+                .mapToLong(account -> account.sent().count())
+                .sum();
         long pending = accountsOf(groupNames).mapToLong(RequestAccount::pending).sum();
         return 10 * pending > sent ? ", and " + Digits.grouped(pending) + " still waiting" : "";
     }
@@ -243,7 +253,8 @@ public record LatencyMarks(
 
     private List<Operation> lostUpdates(List<String> groupNames) {
         return ofClients(
-                LostUpdates.of(judged.dossier()).stream().map(LostUpdate::lost).toList(), groupNames);
+                LostUpdates.of(judged.dossier()).stream().map(LostUpdate::lost).toList(),
+                groupNames);
     }
 
     private List<Operation> ofClients(List<Operation> all, List<String> groupNames) {

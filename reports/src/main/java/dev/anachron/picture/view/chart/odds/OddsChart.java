@@ -46,7 +46,8 @@ public final class OddsChart extends Chart {
                 .filter(Turn::exact)
                 .map(turn -> new Point(vertex(turn.after()), true, words(turn)))
                 .toList();
-        Series chanceLine = Series.Line.straight("repetitions in which it happened", Role.FIRST, line);
+        Series chanceLine =
+                Series.Line.straight("repetitions in which it happened", Role.FIRST, line);
         Series turnMarks = new Series.Points("what decided it", Role.MARK, Shape.DIAMOND, turns);
         return OverTime.figure(
                 run,

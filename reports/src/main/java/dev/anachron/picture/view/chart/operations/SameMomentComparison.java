@@ -148,7 +148,9 @@ public final class SameMomentComparison extends Comparison {
                 for (Operation operation : ofClient) {
                     boolean labelled = apart.contains(operation);
                     if (breach.sees(operation) && (!operation.ok() || labelled)) {
-                        spansByKind.computeIfAbsent(kind(operation, stale, wrong), _ -> new ArrayList<>())
+                        spansByKind
+                                .computeIfAbsent(
+                                        kind(operation, stale, wrong), _ -> new ArrayList<>())
                                 .add(span(operation, lanes.size(), breach, labelled));
                     }
                 }

@@ -50,7 +50,8 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
         boolean byClient = hasSeveralReaders();
         List<Series> series = new ArrayList<>();
         Set<Integer> violatingIds = OverTime.violating(judged);
-        Predicate<ReadStaleness> violating = read -> violatingIds.contains(read.read().id());
+        Predicate<ReadStaleness> violating =
+                read -> violatingIds.contains(read.read().id());
         Predicate<ReadStaleness> fresh = violating.or(ReadStaleness::stale).negate();
         series.add(points("fresh read", Role.FAINT, Shape.CIRCLE, all, fresh, y));
         List<Series.Points> ofGroups = groupNames.stream()

@@ -78,7 +78,8 @@ record LogBoard(List<StatesAtMoment> stills, Shards shards, Map<NodeId, Long> pa
         SortedMap<Long, Entry> log = still.logs().getOrDefault(node, new TreeMap<>());
         long firstDifference = parting.getOrDefault(node, 0L);
         long firstOfTail = lastIndex(still, node) - columns + 1;
-        long first = Math.max(1, firstDifference > 0 ? Math.min(firstDifference - 2, firstOfTail) : firstOfTail);
+        long first = Math.max(
+                1, firstDifference > 0 ? Math.min(firstDifference - 2, firstOfTail) : firstOfTail);
         long snapshot = still.snapshot(node);
         List<Tile> tiles = new ArrayList<>();
         for (long slot = first; slot <= snapshot && slot < first + columns; slot++) {

@@ -138,7 +138,8 @@ public final class StateChart extends Chart {
         boolean needsMoreThan(int maxColumns) {
             return stills.stream()
                     .anyMatch(still -> nodes.stream()
-                            .anyMatch(node -> board.tiles(still, node, maxColumns + 1).size()
+                            .anyMatch(node -> board.tiles(still, node, maxColumns + 1)
+                                            .size()
                                     > board.tiles(still, node, maxColumns).size()));
         }
     }
@@ -150,7 +151,8 @@ public final class StateChart extends Chart {
         List<Tile> shown = all.stream()
                 .flatMap(rows -> rows.stills.stream()
                         .flatMap(still -> rows.nodes.stream()
-                                .flatMap(node -> rows.tiles(still, node, maxColumns, false).stream())))
+                                .flatMap(node ->
+                                        rows.tiles(still, node, maxColumns, false).stream())))
                 .toList();
         int letters = shown.stream()
                 .mapToInt(tile -> Math.max(tile.mark().length(), tile.words().length()))

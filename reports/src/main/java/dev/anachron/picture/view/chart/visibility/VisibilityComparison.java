@@ -124,7 +124,8 @@ public final class VisibilityComparison extends Comparison {
         List<Curve> curves = new ArrayList<>();
         for (Judged judged : probed) {
             String ownSettings = settings(SetUpLine.of(judged, probed).own().values().stream());
-            String label = judged.variant().name() + (ownSettings.isEmpty() ? "" : " (" + ownSettings + ")");
+            String label = judged.variant().name()
+                    + (ownSettings.isEmpty() ? "" : " (" + ownSettings + ")");
             int number = (int) curves.stream().filter(Curve::stale).count();
             curves.add(new Curve(report.variants().size() > 1 ? label : "", number, judged));
         }

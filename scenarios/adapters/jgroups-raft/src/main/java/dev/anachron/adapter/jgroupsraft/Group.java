@@ -51,7 +51,9 @@ final class Group {
         if (peerView.id() >= viewOf(peer).id()) {
             heard.put(peer, new Heard(peerView, round));
         }
-        if (peerView.id() > view.id() && peerView.isLedBy(peer) && peerView.members().contains(self)) {
+        if (peerView.id() > view.id()
+                && peerView.isLedBy(peer)
+                && peerView.members().contains(self)) {
             install(peerView);
         }
     }
