@@ -1,5 +1,6 @@
 package dev.anachron.answer;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.check.words.PromiseNouns;
@@ -34,9 +35,7 @@ public final class SweepLabels {
     public static String ofPath(String key) {
         // The dot of a number such as 0.5ms stays.
         String parts = key.replaceAll("(?<!\\d)\\.|\\.(?!\\d)", " ");
-        return PATHS.stream()
-                .filter(entry -> parts.matches(entry.getKey()))
-                .findFirst()
+        return Lists.first(PATHS, entry -> parts.matches(entry.getKey()))
                 .map(entry -> parts.replaceFirst(entry.getKey(), entry.getValue()))
                 .orElse(parts)
                 .replace("of client *", "of all clients")

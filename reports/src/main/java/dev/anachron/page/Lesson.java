@@ -2,6 +2,7 @@ package dev.anachron.page;
 
 import dev.anachron.answer.AuthorTemplates;
 import dev.anachron.base.CommandWords;
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;
@@ -88,9 +89,8 @@ public record Lesson(List<Question> questions) {
                 .toList();
         return authorQuestions.isEmpty()
                 ? new Lesson(decisive.stream().toList())
-                : new Lesson(authorQuestions.stream()
-                        .map(question -> revealedInTime(question, authorQuestions))
-                        .toList());
+                : new Lesson(Lists.map(
+                        authorQuestions, question -> revealedInTime(question, authorQuestions)));
     }
 
     /** The question with its answer shown in time for the next one, which would otherwise be given away. */
@@ -175,11 +175,8 @@ public record Lesson(List<Question> questions) {
     /** For a run without a story, asks about an operation in its midst, or else about a promise. */
     private static Optional<Question> withoutStory(Judged judged) {
         List<Operation> operations = judged.operations();
-        long from =
-                judged.faults().stream().mapToLong(FaultReport::atNanos).min().orElse(0);
-        return operations.stream()
-                .filter(operation -> operation.invokedNanos() >= from)
-                .findFirst()
+        long from = Lists.min(judged.faults(), FaultReport::atNanos).orElse(0);
+        return Lists.first(operations, operation -> operation.invokedNanos() >= from)
                 .or(() -> operations.stream().findFirst())
                 .map(operation ->
                         aboutOperation(judged, operation, Texts.sentence(operation.text())))

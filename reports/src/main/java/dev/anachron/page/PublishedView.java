@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Lists;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Report;
@@ -46,12 +47,10 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
         String family = family(measures);
         return new PublishedView(
                 family,
-                measures.stream().map(name -> name.substring(family.length())).toList(),
+                Lists.map(measures, name -> name.substring(family.length())),
                 measures.isEmpty()
                         ? List.of()
-                        : report.variants().stream()
-                                .map(judged -> row(report, judged, measures))
-                                .toList());
+                        : Lists.map(report.variants(), judged -> row(report, judged, measures)));
     }
 
     /** The measures with published numbers, and other measures of the same family that have expectations. */
@@ -98,7 +97,7 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
                 "variant-" + (report.variants().indexOf(judged) + 1),
                 judged.name(),
                 judged.variant().story(),
-                measures.stream().map(measure -> cell(judged, measure)).toList(),
+                Lists.map(measures, measure -> cell(judged, measure)),
                 judged.variant().published().stream()
                         .map(Published::source)
                         .distinct()
@@ -107,9 +106,8 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
 
     private static Cell cell(Judged judged, String name) {
         Measured measured = judged.measured(name);
-        Optional<Published> published = judged.variant().published().stream()
-                .filter(number -> number.measure().equals(name))
-                .findFirst();
+        Optional<Published> published = Lists.first(
+                judged.variant().published(), number -> number.measure().equals(name));
         return new Cell(
                 Texts.quantity(measured.value(), measured.unit()),
                 published

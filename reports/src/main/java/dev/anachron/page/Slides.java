@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Lists;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.report.messages.SlideContent;
 
@@ -43,13 +44,11 @@ public record Slides(List<Named> all) {
 
     /** The slides that the scenario asks for. */
     public List<Named> aimed() {
-        return all.stream()
-                .filter(named -> SlideContent.FILES.contains(PartNames.first(named.name)))
-                .toList();
+        return Lists.filter(all, named -> SlideContent.FILES.contains(PartNames.first(named.name)));
     }
 
     /** The slides in the folder of a variant, or for an empty name in the folder of the result. */
     public List<Named> of(String variant) {
-        return all.stream().filter(named -> named.variant.equals(variant)).toList();
+        return Lists.filter(all, named -> named.variant.equals(variant));
     }
 }

@@ -39,7 +39,7 @@ public record StoryItem(String key, Value item) {
                         Stream.ofNullable(focus.wrong()), Stream.ofNullable(focus.missed())));
         Stream<Operation> inStory = story.stream()
                 .filter(sentence -> sentence.operation() >= 0)
-                .map(sentence -> judged.run().history().operation(sentence.operation()));
+                .map(sentence -> judged.history().operation(sentence.operation()));
         return Stream.concat(ofError, inStory)
                 .flatMap(operation -> of(operation.command()).stream())
                 .findFirst();

@@ -1,5 +1,6 @@
 package dev.anachron.report;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.report.Blame.Suspect;
 import dev.anachron.trace.FaultType;
@@ -137,7 +138,7 @@ public final class BlameText {
     }
 
     private void sayEachAlone() {
-        List<Integer> each = blame.enough().stream().map(set -> set.getFirst()).toList();
+        List<Integer> each = Lists.map(blame.enough(), set -> set.getFirst());
         say(each.size() == 2 ? "Either " : "Any one of ");
         sayFaults(each, each.size() == 2 ? "or" : "and");
         say(" is enough: the violation disappears only without "
@@ -191,9 +192,7 @@ public final class BlameText {
             return suspect.fault().what();
         }
         String noun = noun(suspect);
-        long alike = blame.suspects().stream()
-                .filter(other -> noun(other).equals(noun))
-                .count();
+        long alike = Lists.count(blame.suspects(), other -> noun(other).equals(noun));
         return noun + (alike == 1 ? "" : " at " + SimTime.span(suspect.fault().atNanos()));
     }
 

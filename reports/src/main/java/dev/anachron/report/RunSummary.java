@@ -1,5 +1,6 @@
 package dev.anachron.report;
 
+import dev.anachron.base.Lists;
 import dev.anachron.report.TopicTable.Row;
 import dev.anachron.scenario.Scenario;
 
@@ -87,9 +88,7 @@ public record RunSummary(
     }
 
     public VariantSummary variant(Judged judged) {
-        return variants.stream()
-                .filter(variant -> variant.name().equals(judged.name()))
-                .findFirst()
+        return Lists.first(variants, variant -> variant.name().equals(judged.name()))
                 .orElseThrow();
     }
 

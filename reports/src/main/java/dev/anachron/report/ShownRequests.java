@@ -1,5 +1,6 @@
 package dev.anachron.report;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
@@ -116,9 +117,8 @@ public final class ShownRequests {
         if (lastRead.isPresent()) {
             return lastRead;
         }
-        List<Operation> answered = run.history().operations().stream()
-                .filter(operation -> operation.ok() && run.counts(operation))
-                .toList();
+        List<Operation> answered = Lists.filter(
+                run.history().operations(), operation -> operation.ok() && run.counts(operation));
         List<Operation> candidates =
                 latency ? answered : ofClientWithOutage(underMostFaults(answered, run), run);
         boolean reads = OperationLatency.named(subject.key())
@@ -174,12 +174,9 @@ public final class ShownRequests {
 
     /** The first final read; or else the last read, if it began after every fault had begun. */
     private static Optional<Operation> lastRead(Dossier run) {
-        List<Operation> reads = run.history().operations().stream()
-                .filter(operation -> operation.ok() && operation.isRead())
-                .toList();
-        return reads.stream()
-                .filter(run.history()::isFinal)
-                .findFirst()
+        List<Operation> reads = Lists.filter(
+                run.history().operations(), operation -> operation.ok() && operation.isRead());
+        return Lists.first(reads, run.history()::isFinal)
                 .or(() -> reads.stream()
                         .max(Comparator.comparingLong(Operation::invokedNanos))
                         .filter(last -> run.timeline().faults().stream()
@@ -202,19 +199,16 @@ public final class ShownRequests {
     private static List<Operation> underMostFaults(List<Operation> requests, Dossier run) {
         ToLongFunction<Operation> around =
                 faultsThroughout(requests, run.timeline().faults());
-        long most = requests.stream().mapToLong(around).max().orElse(0);
-        return requests.stream()
-                .filter(request -> around.applyAsLong(request) == most)
-                .toList();
+        long most = Lists.max(requests, around).orElse(0);
+        return Lists.filter(requests, request -> around.applyAsLong(request) == most);
     }
 
     /** The requests of the client with the longest outage. The strip shows the answers of one client, which must not hide the outage that the text names. */
     private static List<Operation> ofClientWithOutage(List<Operation> answered, Dossier run) {
         List<Operation> ofClient = Outages.longest(run)
                 .map(Outage::client)
-                .map(client -> answered.stream()
-                        .filter(operation -> operation.client().owner().equals(client.owner()))
-                        .toList())
+                .map(client -> Lists.filter(
+                        answered, operation -> operation.client().owner().equals(client.owner())))
                 .orElse(List.of());
         return ofClient.isEmpty() ? answered : ofClient;
     }
@@ -237,9 +231,7 @@ public final class ShownRequests {
             lasting.removeIf(span -> !span.contains(request.invokedNanos()));
             counts.put(
                     request.id(),
-                    lasting.stream()
-                            .filter(span -> span.contains(request.returnedNanos()))
-                            .count());
+                    Lists.count(lasting, span -> span.contains(request.returnedNanos())));
         }
         return request -> counts.getOrDefault(request.id(), 0L);
     }

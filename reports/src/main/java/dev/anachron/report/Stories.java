@@ -1,5 +1,6 @@
 package dev.anachron.report;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Limit;
@@ -99,9 +100,7 @@ public record Stories(Judged judged) {
     /** A number as a finding, whether or not it exceeds a limit; empty if it has no story. */
     public Optional<Finding> explainedNumber(Subject subject) {
 
-        return judged.limits().stream()
-                .filter(limit -> limit.subject().equals(subject))
-                .findFirst()
+        return Lists.first(judged.limits(), limit -> limit.subject().equals(subject))
                 .or(() -> Measures.named(subject.key())
                         .flatMap(measure -> Limits.broken(judged, zeroLimit(measure, subject))))
                 .filter(this::hasStory);
@@ -130,11 +129,10 @@ public record Stories(Judged judged) {
         if (reruns.isEmpty()) {
             return steps;
         }
-        long lastNanos =
-                steps.stream().mapToLong(Verdict.Evidence::atNanos).max().orElse(0);
+        long lastNanos = Lists.max(steps, Verdict.Evidence::atNanos).orElse(0);
         Verdict.Evidence last =
                 new Verdict.Evidence(Verdict.Evidence.OTHER_RUNS, lastNanos, reruns);
-        return Stream.concat(steps.stream(), Stream.of(last)).toList();
+        return Lists.concat(steps, List.of(last));
     }
 
     /** The events of a coordination service's clients, or of logical clocks, as sentences; empty for other runs, and if a finding's story has them. */

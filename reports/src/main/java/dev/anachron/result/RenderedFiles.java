@@ -1,5 +1,6 @@
 package dev.anachron.result;
 
+import dev.anachron.base.Lists;
 import dev.anachron.page.FirstPicture;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
@@ -128,14 +129,11 @@ public final class RenderedFiles {
     }
 
     private void add(String folder, Map<String, Supplier<Drawing>> drawings) {
-        var chosen = drawings.entrySet().stream()
-                .filter(entry -> rendering.has(entry.getKey()))
-                .toList();
+        var chosen = Lists.filter(drawings.entrySet(), entry -> rendering.has(entry.getKey()));
         List<Supplier<Drawing>> distinct =
                 chosen.stream().map(Map.Entry::getValue).distinct().toList();
-        List<LazyPng> pngs = rendering.hasAll()
-                ? sheet.add(distinct)
-                : distinct.stream().map(LazyPng::new).toList();
+        List<LazyPng> pngs =
+                rendering.hasAll() ? sheet.add(distinct) : Lists.map(distinct, LazyPng::new);
         for (var picture : chosen) {
             add(
                     folder,

@@ -1,5 +1,6 @@
 package dev.anachron.result;
 
+import dev.anachron.base.Lists;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.comparison.Durations;
@@ -61,9 +62,7 @@ final class RunCountsJson {
     static RunCounts read(JsonNode node) {
         return new RunCounts(
                 node.required("phases").valueStream().map(RunCountsJson::phase).toList(),
-                SweepJson.texts(node.required("faults")).stream()
-                        .map(FaultType::valueOf)
-                        .toList(),
+                Lists.map(SweepJson.texts(node.required("faults")), FaultType::valueOf),
                 node.required("transactions").asBoolean(),
                 node.required("knowsLosses").asBoolean());
     }

@@ -1,5 +1,6 @@
 package dev.anachron.result;
 
+import dev.anachron.base.Lists;
 import dev.anachron.report.JarChecksum;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -55,9 +55,8 @@ public record StoredResult(
             SortedMap<String, String> numbers) {
 
         public List<String> broken() {
-            return verdicts.keySet().stream()
-                    .filter(checker -> "invalid".equals(verdicts.get(checker)))
-                    .toList();
+            return Lists.filter(
+                    verdicts.keySet(), checker -> "invalid".equals(verdicts.get(checker)));
         }
 
         /**
@@ -155,12 +154,10 @@ public record StoredResult(
      * @param name null for the first
      */
     public Variant variant(@Nullable String name) throws DamagedResultException {
-        return variants.stream()
-                .filter(variant -> name == null || variant.name().equals(name))
-                .findFirst()
+        return Lists.first(variants, variant -> name == null || variant.name().equals(name))
                 .orElseThrow(() -> new DamagedResultException(folder + ": has no variant '" + name
                         + "'; expected one of "
-                        + variants.stream().map(Variant::name).collect(Collectors.joining(", "))));
+                        + Lists.join(", ", variants, Variant::name)));
     }
 
     /** The file with the history of a variant. */

@@ -1,5 +1,6 @@
 package dev.anachron.result;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.report.Known;
@@ -51,9 +52,7 @@ final class SweepMigration {
     private static void addOutage(JsonNode line) {
         String name = Known.OUTAGE.key();
         ObjectNode numbers = line.withObject("/table/numbers");
-        String partial = numbers.propertyNames().stream()
-                .filter(key -> key.startsWith(name + "."))
-                .findFirst()
+        String partial = Lists.first(numbers.propertyNames(), key -> key.startsWith(name + "."))
                 .orElse(name);
         JsonNode millis = numbers.has(partial)
                 ? numbers.get(partial)

@@ -1,5 +1,6 @@
 package dev.anachron.program;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Phrase;
 import dev.anachron.base.Value;
@@ -73,9 +74,7 @@ record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload work
         if (List.of("null", "\"\"").contains(error.values().getOrDefault("leader", "null"))) {
             return null;
         }
-        return context.nodes().stream()
-                .filter(node -> node.name().equals(error.text("leader")))
-                .findFirst()
+        return Lists.first(context.nodes(), node -> node.name().equals(error.text("leader")))
                 .orElseThrow(() -> WireValues.malformed(error, "leader", "the name of a node"));
     }
 }

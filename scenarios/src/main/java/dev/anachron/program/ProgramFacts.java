@@ -1,6 +1,7 @@
 package dev.anachron.program;
 
 import dev.anachron.base.Described;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Phrase;
 import dev.anachron.base.Version;
@@ -142,12 +143,9 @@ final class ProgramFacts implements ConsensusState {
 
     private NodeId node(FactLine line, String field) {
         String name = line.text(field);
-        return context.nodes().stream()
-                .filter(node -> node.name().equals(name))
-                .findFirst()
+        return Lists.first(context.nodes(), node -> node.name().equals(name))
                 .orElseThrow(() -> line.malformed("unknown node '" + name + "'"
-                        + Nearest.expectation(
-                                name, context.nodes().stream().map(NodeId::name).toList())));
+                        + Nearest.expectation(name, Lists.map(context.nodes(), NodeId::name))));
     }
 
     boolean hasRole() {

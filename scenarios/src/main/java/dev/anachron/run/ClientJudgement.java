@@ -1,6 +1,7 @@
 package dev.anachron.run;
 
 import dev.anachron.base.Latency;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checkers;
@@ -48,9 +49,8 @@ public final class ClientJudgement {
     private static final List<Measure> COUNTS = List.of(new Aborts(), new OkFraction(false));
     private static final List<Measure> ORDER_MEASURES =
             List.of(new LostWrites(), new StaleReads(), new StaleVersions());
-    private static final List<Measure> WAIT_MEASURES = Stream.concat(
-                    OperationLatency.ALL.stream(), Stream.of(new UnavailableFor()))
-            .toList();
+    private static final List<Measure> WAIT_MEASURES =
+            Lists.concat(OperationLatency.ALL, List.of(new UnavailableFor()));
 
     /** The meanings that differ from those in a run with a trace. */
     private static final Map<String, String> SUMMARIES = Map.of(
@@ -88,7 +88,7 @@ public final class ClientJudgement {
 
     /** The findings that answer the question about a history, unless the user asks for others. */
     public static List<Finding> deciding(Judged judged) {
-        return IsolationChecker.judges(judged.run().history())
+        return IsolationChecker.judges(judged.history())
                 ? TransactionJudgement.deciding(KnownOrder.ALL, judged.findings(), List.of())
                 : HistoryJudgement.deciding(judged.findings(), List.of());
     }
@@ -97,9 +97,7 @@ public final class ClientJudgement {
         if (IsolationChecker.judges(history)) {
             Dossier dossier = Dossier.ofClients(history);
             return Judgement.findings(
-                    Checkers.OF_TRANSACTIONS.stream()
-                            .filter(checker -> checker.concerns(history))
-                            .toList(),
+                    Lists.filter(Checkers.OF_TRANSACTIONS, checker -> checker.concerns(history)),
                     checker -> checker.judge(dossier));
         }
         List<Finding> findings = new ArrayList<>(HistoryJudgement.of(history, List.of(), null));
@@ -125,9 +123,8 @@ public final class ClientJudgement {
             List<Finding> findings,
             boolean ordered,
             boolean timed) {
-        History sent = history.with(history.operations().stream()
-                .filter(operation -> operation.process() != Operation.BEFORE_ALL)
-                .toList());
+        History sent = history.with(Lists.filter(
+                history.operations(), operation -> operation.process() != Operation.BEFORE_ALL));
         Dossier withoutInitial = Dossier.ofClients(sent);
         Dossier withInitial = Dossier.ofClients(history);
         List<Measured> measures = Stream.of(

@@ -1,6 +1,7 @@
 package dev.anachron.run;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -23,9 +24,8 @@ final class RecordedIds {
     static Finding unique(ReadHistory read) {
         History history = read.history();
         Verdict verdict = read.type() == ObjectType.UNIQUE_IDS
-                ? CHECKER.check(Dossier.of(new History(history.operations().stream()
-                        .map(RecordedIds::generated)
-                        .toList())))
+                ? CHECKER.check(Dossier.of(
+                        new History(Lists.map(history.operations(), RecordedIds::generated))))
                 : Verdict.unknown("This is a promise about generated ids; here is none.");
         return new Finding(CHECKER.name(), CHECKER.promise(), verdict);
     }
@@ -63,11 +63,8 @@ final class RecordedIds {
 
     /** Two ids of one client if there are such, since their repetition breaks the most. */
     private static List<Operation> twoIds(History history) {
-        List<Operation> given =
-                history.operations().stream().filter(Operation::ok).toList();
-        return history.with(given).byClient().values().stream()
-                .filter(own -> own.size() > 1)
-                .findFirst()
+        List<Operation> given = Lists.filter(history.operations(), Operation::ok);
+        return Lists.first(history.with(given).byClient().values(), own -> own.size() > 1)
                 .orElse(given)
                 .stream()
                 .limit(2)

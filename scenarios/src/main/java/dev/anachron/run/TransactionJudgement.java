@@ -1,5 +1,6 @@
 package dev.anachron.run;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Level;
@@ -51,9 +52,7 @@ public final class TransactionJudgement {
 
     /** The names of the levels and promises that can be judged for a workload. */
     public static List<String> levels(Workload workload) {
-        return levels().stream()
-                .filter(name -> workload == Workload.BANK || Isolation.MAP.has(name))
-                .toList();
+        return Lists.filter(levels(), name -> workload == Workload.BANK || Isolation.MAP.has(name));
     }
 
     /** The name of a level, which may have several; null if it is unknown. */
@@ -129,9 +128,8 @@ public final class TransactionJudgement {
                 findings.add(new Finding(level, promise(level), verdictFromTotal(level, total)));
             }
         }
-        return findings.stream()
-                .filter(finding -> levels.isEmpty() || levels.contains(finding.checker()))
-                .toList();
+        return Lists.filter(
+                findings, finding -> levels.isEmpty() || levels.contains(finding.checker()));
     }
 
     private static Verdict verdictFromTotal(String level, Verdict total) {

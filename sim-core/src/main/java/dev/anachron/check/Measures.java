@@ -1,5 +1,6 @@
 package dev.anachron.check;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.measure.Aborts;
 import dev.anachron.check.measure.Availability;
 import dev.anachron.check.measure.BehindFor;
@@ -123,9 +124,7 @@ public final class Measures {
 
     /** The measure that a scenario means by this name. */
     public static Optional<Measure> named(String name) {
-        return with(ALL, Stream.of(name)).stream()
-                .filter(measure -> measure.name().equals(name))
-                .findFirst();
+        return Lists.first(with(ALL, Stream.of(name)), measure -> measure.name().equals(name));
     }
 
     /** The known measures, and those that the names ask for beyond them, for example {@code fresh-at.25ms}. */

@@ -1,5 +1,6 @@
 package dev.anachron.check;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.Violation.Plain;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.txn.IsolationChecker;
@@ -41,9 +42,7 @@ public final class Violations {
             case Violation.Elections elections -> elections.shard();
             default -> null;
         };
-        return run.parts().stream()
-                .filter(part -> part.shard().name().equals(shard))
-                .findFirst()
+        return Lists.first(run.parts(), part -> part.shard().name().equals(shard))
                 .or(() -> violation.wrong().map(run::part))
                 .orElseGet(() -> run.part(verdict));
     }

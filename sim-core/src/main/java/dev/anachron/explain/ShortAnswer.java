@@ -1,6 +1,7 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Interval;
+import dev.anachron.base.Lists;
 import dev.anachron.base.Version;
 import dev.anachron.explain.OutageClaim.Stretch;
 import dev.anachron.spi.Fact;
@@ -193,9 +194,7 @@ public final class ShortAnswer {
 
     /** The last conclusion of a story; without one, its first storm, exception, traffic count, refusal or abort. */
     public static Optional<Claim> outcome(List<Claim> story) {
-        return story.stream()
-                .filter(ShortAnswer::concludes)
-                .reduce((_, later) -> later)
+        return Lists.last(story, ShortAnswer::concludes)
                 .or(() -> story.stream()
                         .filter(claim -> claim instanceof Conclusion.Stormed
                                 || claim instanceof NodeClaim.Threw
@@ -208,13 +207,12 @@ public final class ShortAnswer {
 
     /** The decisive claims in the order of the story. */
     public static List<Claim> reasons(List<Claim> story) {
-        return story.stream().filter(ranked(story)::contains).toList();
+        return Lists.filter(story, ranked(story)::contains);
     }
 
     /** The faults, the decisive claims and the outcome, in the order of the story. */
     public static List<Claim> brief(List<Claim> story) {
-        List<Claim> steps =
-                story.stream().filter(claim -> !claim.isBesideStory()).toList();
+        List<Claim> steps = Lists.filter(story, claim -> !claim.isBesideStory());
         Claim outcome = outcome(story).orElse(null);
         List<Claim> shown = new ArrayList<>(decisive(new Claims(steps), outcome));
         // The length of an outage says when its fault ended.
@@ -300,10 +298,8 @@ public final class ShortAnswer {
             candidates.removeIf(EventClaim.Disturbed.class::isInstance);
         }
         Claims steps = new Claims(candidates);
-        List<Class<?>> mechanism = MECHANISMS.stream()
-                .filter(kinds -> steps.has(kinds.getFirst()))
-                .findFirst()
-                .orElse(List.of());
+        List<Class<?>> mechanism =
+                Lists.first(MECHANISMS, kinds -> steps.has(kinds.getFirst())).orElse(List.of());
         List<Claim> selected = new ArrayList<>();
         for (Class<?> kind : mechanism) {
             steps.last(kind)

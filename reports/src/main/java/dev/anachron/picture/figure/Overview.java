@@ -1,5 +1,6 @@
 package dev.anachron.picture.figure;
 
+import dev.anachron.base.Lists;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.report.SetUpLine;
 
@@ -45,8 +46,6 @@ public record Overview(
 
     /** A narrow picture of each column, for a phone. */
     public List<Drawing> stacked() {
-        return columns.stream()
-                .map(column -> OverviewLayout.onPage(List.of(column), 400))
-                .toList();
+        return Lists.map(columns, column -> OverviewLayout.onPage(List.of(column), 400));
     }
 }

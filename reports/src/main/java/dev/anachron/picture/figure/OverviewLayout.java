@@ -1,6 +1,7 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.base.Digits;
+import dev.anachron.base.Lists;
 import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
@@ -197,9 +198,7 @@ final class OverviewLayout {
 
     private FaultLanes ownFaults(Column column) {
         Figure first = column.figures().getFirst();
-        List<Figure.Band> own = first.bands().stream()
-                .filter(fault -> !isAmong(fault, sharedFaults))
-                .toList();
+        List<Figure.Band> own = Lists.filter(first.bands(), fault -> !isAmong(fault, sharedFaults));
         return new FaultLanes(
                 new Figure(first.heading(), first.x(), first.y(), List.of(), own, List.of()),
                 columnWidth);
@@ -285,9 +284,7 @@ final class OverviewLayout {
     }
 
     private static List<Tick> labelled(List<Tick> ticks, boolean shown) {
-        return shown
-                ? ticks
-                : ticks.stream().map(tick -> new Tick(tick.at(), "")).toList();
+        return shown ? ticks : Lists.map(ticks, tick -> new Tick(tick.at(), ""));
     }
 
     private double left(int column) {

@@ -1,5 +1,6 @@
 package dev.anachron.report.messages;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
@@ -24,9 +25,7 @@ public final class CauseNames {
                 .filter(operation -> operation.invokedNanos() == at
                         || (operation.invokedNanos() < at && at < operation.returnedNanos()))
                 .reduce((earlier, later) -> later)
-                .or(() -> ofClient.stream()
-                        .filter(operation -> operation.invokedNanos() > at)
-                        .findFirst())
+                .or(() -> Lists.first(ofClient, operation -> operation.invokedNanos() > at))
                 .map(Cause.OfRequest::new);
     }
 

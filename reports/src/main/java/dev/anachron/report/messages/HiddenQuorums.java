@@ -1,5 +1,6 @@
 package dev.anachron.report.messages;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
@@ -57,9 +58,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
                 .filter(arrow -> learners.find(Kind.NO_VOTE, arrow.from(), arrow.sentNanos())
                         .isEmpty())
                 .toList();
-        String deciding = incoming.reversed().stream()
-                .filter(exchange::isDecisive)
-                .findFirst()
+        String deciding = Lists.first(incoming.reversed(), exchange::isDecisive)
                 .filter(namesRequest.or(arrow -> Exchanges.names(arrow).isEmpty()))
                 .map(arrow -> arrow.message().text())
                 .orElse("");

@@ -1,6 +1,7 @@
 package dev.anachron.cli.check;
 
 import dev.anachron.base.ControlCharacters;
+import dev.anachron.base.Lists;
 import dev.anachron.check.SerialOrder;
 import dev.anachron.check.Verdict;
 import dev.anachron.cli.result.ResultSearch;
@@ -148,7 +149,7 @@ public final class CheckCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        levels = levels.stream().map(LevelNames::ours).toList();
+        levels = Lists.map(levels, LevelNames::ours);
         levels.forEach(this::checkLevel);
         if (budget != null && budget < 1) {
             throw usage("--budget " + budget + "; expected 1 or more");
@@ -208,7 +209,7 @@ public final class CheckCommand extends Subcommand {
                 () -> !levels.isEmpty() && SerialOrder.isSmall(read.history())
                         ? HistoryJudgement.of(read, List.of(), budget)
                         : unhinted);
-        List<Finding> findings = unhinted.stream().map(hints::addedTo).toList();
+        List<Finding> findings = Lists.map(unhinted, hints::addedTo);
         return new JudgedFile(
                 findings,
                 HistoryJudgement.deciding(findings, levels),
@@ -302,9 +303,7 @@ public final class CheckCommand extends Subcommand {
     }
 
     private static List<String> allLevels() {
-        return Stream.concat(
-                        HistoryJudgement.levels().stream(), TransactionJudgement.levels().stream())
-                .toList();
+        return Lists.concat(HistoryJudgement.levels(), TransactionJudgement.levels());
     }
 
     /**

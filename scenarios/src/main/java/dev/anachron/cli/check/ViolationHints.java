@@ -1,6 +1,7 @@
 package dev.anachron.cli.check;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
@@ -157,9 +158,7 @@ final class ViolationHints {
                     : " (That is for a queue that keeps its order; --model unordered-queue is for one that does"
                             + " not.)";
         }
-        return shown.stream()
-                .filter(observer -> mayBeInitial(observer, checker))
-                .findFirst()
+        return Lists.first(shown, observer -> mayBeInitial(observer, checker))
                 .filter(observer -> initialValueHelps(edn(valueFound(observer)), checker))
                 .map(observer -> " (If " + observer.command().key() + " held "
                         + edn(valueFound(observer))

@@ -2,6 +2,7 @@ package dev.anachron.cli.maelstrom;
 
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.Digits;
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.measure.StableLatency;
@@ -38,12 +39,10 @@ final class MaelstromText {
         this.terminal = terminal;
         this.judged = judged;
         this.layout = Layout.wrapping(terminal);
-        List<String> expected = judged.expectations().stream()
-                .map(met -> met.expectation().subject())
-                .toList();
-        this.promised = judged.findings().stream()
-                .filter(finding -> expected.contains(finding.checker()))
-                .toList();
+        List<String> expected =
+                Lists.map(judged.expectations(), met -> met.expectation().subject());
+        this.promised =
+                Lists.filter(judged.findings(), finding -> expected.contains(finding.checker()));
     }
 
     /** A program's line for the terminal. Stack traces are indented with tabs. */

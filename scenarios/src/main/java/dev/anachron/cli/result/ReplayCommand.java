@@ -65,8 +65,7 @@ public final class ReplayCommand extends Subcommand {
             }
             for (Judged judged : report.variants()) {
                 printHashes(
-                        stored.variant(judged.variant().name()),
-                        judged.run().trace().hash());
+                        stored.variant(judged.variant().name()), judged.trace().hash());
             }
             boolean same = compared.stream().allMatch(Regression.VariantComparison::sameEvents);
             line(

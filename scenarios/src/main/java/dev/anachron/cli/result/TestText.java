@@ -1,6 +1,7 @@
 package dev.anachron.cli.result;
 
 import dev.anachron.base.Counts;
+import dev.anachron.base.Lists;
 import dev.anachron.cli.result.TestCommand.TestResult;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.JUnitXml.Outcome;
@@ -86,7 +87,7 @@ record TestText(Terminal terminal, boolean details) {
     }
 
     void sum(List<TestResult> all) {
-        long same = all.stream().filter(TestResult::same).count();
+        long same = Lists.count(all, TestResult::same);
         terminal.line(Counts.of(all.size(), "test") + ", " + same + " the same"
                 + (details || same == all.size() ? "" : "; --details shows the events"));
     }
@@ -123,9 +124,7 @@ record TestText(Terminal terminal, boolean details) {
                                     verdicts,
                                     Outcome.FAILED,
                                     "",
-                                    compared.changedVerdicts().stream()
-                                            .map(TestText::sentence)
-                                            .toList()));
+                                    Lists.map(compared.changedVerdicts(), TestText::sentence)));
             compared.untested()
                     .forEach(expect -> tests.add(new Test(
                             compared.variant() + ": " + expect,

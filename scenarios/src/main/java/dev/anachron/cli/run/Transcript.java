@@ -3,6 +3,7 @@ package dev.anachron.cli.run;
 import dev.anachron.answer.ShortStory;
 import dev.anachron.answer.Story;
 import dev.anachron.base.Counts;
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -169,7 +170,7 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     /** Of promises that were broken in the same way, finds the promise with a story. */
     private static Optional<Finding> withStory(Judged judged, List<Finding> same) {
-        return same.stream().filter(judged.stories()::explains).findFirst();
+        return Lists.first(same, judged.stories()::explains);
     }
 
     private static boolean needsReason(
@@ -184,9 +185,7 @@ public record Transcript(Terminal terminal, Layout layout) {
         if (!drawn.isNothing()) {
             field(
                     "drawn",
-                    drawn.values().stream()
-                            .map(value -> value.name() + " " + value.text())
-                            .collect(Collectors.joining("; ")));
+                    Lists.join("; ", drawn.values(), value -> value.name() + " " + value.text()));
         }
     }
 
@@ -214,7 +213,7 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     /** The weakest broken isolation levels, with the number of others, since there are many. */
     private static String weakest(List<String> broken, Map<String, Verdict> verdicts) {
-        List<String> levels = broken.stream().filter(Isolation.USUAL::has).toList();
+        List<String> levels = Lists.filter(broken, Isolation.USUAL::has);
         List<String> causes = Stream.concat(
                         broken.stream().filter(name -> !levels.contains(name)), levels.stream())
                 .filter(name -> !Isolation.USUAL.followsFromWeaker(verdicts, name))
@@ -258,7 +257,7 @@ public record Transcript(Terminal terminal, Layout layout) {
     private void printReason(List<Finding> alike) {
         Verdict verdict = alike.getFirst().verdict();
         String word = terminal.coloured(verdict.status(), Findings.word(verdict.status()));
-        String names = alike.stream().map(Finding::checker).collect(Collectors.joining(", "));
+        String names = Lists.join(", ", alike, Finding::checker);
         layout.line("  ", names + " " + word + ": " + verdict.reason());
     }
 
@@ -335,9 +334,8 @@ public record Transcript(Terminal terminal, Layout layout) {
     }
 
     private static List<StepResult> asSteps(List<Verdict.Evidence> steps) {
-        return steps.stream()
-                .map(step -> new StepResult(step.atNanos(), step.operation(), "", step.text()))
-                .toList();
+        return Lists.map(
+                steps, step -> new StepResult(step.atNanos(), step.operation(), "", step.text()));
     }
 
     private void steps(List<StepResult> steps) {
@@ -415,20 +413,16 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     /** How many expectations were met; empty if there were none. */
     Optional<String> conclusion(Report report) {
-        List<Met> outcomes = report.variants().stream()
-                .flatMap(judged -> judged.expectations().stream())
-                .toList();
+        List<Met> outcomes = Lists.flatMap(report.variants(), judged -> judged.expectations());
         long all = outcomes.size();
-        long met = outcomes.stream().filter(Met::met).count();
+        long met = Lists.count(outcomes, Met::met);
         if (all == 0) {
             return Optional.empty();
         }
         long untested = report.variants().stream()
                 .mapToLong(judged -> judged.vacuity().untested().size())
                 .sum();
-        long undecided = outcomes.stream()
-                .filter(outcome -> !outcome.met() && !outcome.refuted())
-                .count();
+        long undecided = Lists.count(outcomes, outcome -> !outcome.met() && !outcome.refuted());
         String count = (met - untested) + " of " + all + " expectations of the scenario met"
                 + (undecided == 0 ? "" : ", " + undecided + " expected only with some seeds")
                 + (untested == 0 ? "" : ", " + untested + " untested");

@@ -1,5 +1,6 @@
 package dev.anachron.cli.scenario;
 
+import dev.anachron.base.Lists;
 import dev.anachron.load.InvalidScenarioException.Topic;
 import dev.anachron.load.InvalidScenarioException.Topics;
 import dev.anachron.text.Resources;
@@ -23,9 +24,7 @@ public final class ExampleSheet {
     private ExampleSheet() {}
 
     public static List<String> lines() {
-        return linesWithMarks().stream()
-                .map(line -> line.split(MARK_SEPARATOR, -1)[0])
-                .toList();
+        return Lists.map(linesWithMarks(), line -> line.split(MARK_SEPARATOR, -1)[0]);
     }
 
     private static List<String> linesWithMarks() {
@@ -41,10 +40,7 @@ public final class ExampleSheet {
         List<Sample> chosen = files.stream()
                 .flatMap(file -> file.topics().stream()
                         .flatMap(topic -> choose(
-                                all.stream()
-                                        .filter(sample -> sample.fits(file.protocol()))
-                                        .toList(),
-                                topic)))
+                                Lists.filter(all, sample -> sample.fits(file.protocol())), topic)))
                 .toList();
         err.println("For examples of all sections, type: anachron help validate");
         if (!chosen.isEmpty()) {
@@ -52,7 +48,7 @@ public final class ExampleSheet {
             err.println();
         }
         String heading = "";
-        for (Sample sample : all.stream().filter(chosen::contains).toList()) {
+        for (Sample sample : Lists.filter(all, chosen::contains)) {
             if (sample.isIndented() && !sample.section().equals(heading)) {
                 heading = sample.section();
                 err.println(heading + ":");

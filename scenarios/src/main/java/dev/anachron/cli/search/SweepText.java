@@ -4,6 +4,7 @@ import dev.anachron.answer.RunTable;
 import dev.anachron.answer.SweepAnswer;
 import dev.anachron.answer.SweepTable;
 import dev.anachron.base.Counts;
+import dev.anachron.base.Lists;
 import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
@@ -102,15 +103,12 @@ final class SweepText {
     }
 
     private void printExpectations() {
-        List<ExpectationResult> all = summary.tallies().stream()
-                .flatMap(tally -> tally.expectations().stream())
-                .toList();
+        List<ExpectationResult> all =
+                Lists.flatMap(summary.tallies(), tally -> tally.expectations());
         if (all.isEmpty()) {
             return;
         }
-        long met = all.stream()
-                .filter(result -> result.outcome() == SearchOutcome.MET)
-                .count();
+        long met = Lists.count(all, result -> result.outcome() == SearchOutcome.MET);
         layout.line(met + " of " + all.size() + " expectations of the scenario met."
                 + answer.meetingExpectations()
                         .filter(text -> summary.outcome() != SearchOutcome.MET)

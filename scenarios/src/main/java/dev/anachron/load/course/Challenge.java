@@ -1,5 +1,7 @@
 package dev.anachron.load.course;
 
+import dev.anachron.base.Lists;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -7,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A "Break it" exercise: readers reach a goal with a few actions, and then find settings that withstand them.
@@ -47,9 +48,7 @@ public record Challenge(
         List<List<String>> all = new ArrayList<>(List.of(List.of()));
         settings.forEach((path, values) -> {
             for (List<String> before : List.copyOf(all)) {
-                values.forEach(value ->
-                        all.add(Stream.concat(before.stream(), Stream.of(path + "=" + value))
-                                .toList()));
+                values.forEach(value -> all.add(Lists.concat(before, List.of(path + "=" + value))));
             }
         });
         return all.stream().skip(1).sorted(Comparator.comparingInt(List::size)).toList();

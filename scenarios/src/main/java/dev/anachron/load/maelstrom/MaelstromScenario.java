@@ -1,6 +1,7 @@
 package dev.anachron.load.maelstrom;
 
 import dev.anachron.base.Digits;
+import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.nemesis.RandomFault;
@@ -50,10 +51,7 @@ public final class MaelstromScenario {
                                 + timeoutNanos()),
                 "cluster:",
                 "  protocol: program",
-                "  nodes: "
-                        + test.nodes().stream()
-                                .map(node -> "'" + node.replace("'", "''") + "'")
-                                .toList(),
+                "  nodes: " + Lists.map(test.nodes(), node -> "'" + node.replace("'", "''") + "'"),
                 "  settings: { " + settings() + " }",
                 "network: { latency: " + latency() + ", clients: 50us, fifo: " + isConstant()
                         + " }",

@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Lists;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.scenario.Caption;
@@ -25,9 +26,7 @@ public final class CaptionsReader {
 
     /** Returns all notes in order of time. */
     public List<Caption> captions() {
-        return captions.stream()
-                .sorted(Comparator.comparingLong(Caption::atNanos))
-                .toList();
+        return Lists.sorted(captions, Comparator.comparingLong(Caption::atNanos));
     }
 
     private static String text(String written) throws Malformed {

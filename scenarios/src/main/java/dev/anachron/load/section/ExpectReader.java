@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
@@ -95,9 +96,7 @@ public record ExpectReader(
     }
 
     private @Nullable Expectation expectation(Entry entry) {
-        Measure measure = measures.stream()
-                .filter(candidate -> candidate.name().equals(entry.key()))
-                .findFirst()
+        Measure measure = Lists.first(measures, candidate -> candidate.name().equals(entry.key()))
                 .orElse(null);
         SourcePosition place = entry.value().place();
         Format<Demand> format =

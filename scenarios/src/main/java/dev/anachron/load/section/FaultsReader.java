@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
@@ -145,8 +146,8 @@ public final class FaultsReader {
     }
 
     public List<PlannedFault> read(@Nullable Tree tree, List<FaultKind> kinds) {
-        List<String> names = kinds.stream().map(FaultKind::name).toList();
-        List<String> keys = Stream.concat(TIMES.stream(), names.stream()).toList();
+        List<String> names = Lists.map(kinds, FaultKind::name);
+        List<String> keys = Lists.concat(TIMES, names);
         List<PlannedFault> faults = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(tree, "'faults'", problems)) {
             if (Tree.textOf(item).equals("none")) {
@@ -165,19 +166,14 @@ public final class FaultsReader {
 
     /** The key that names the kind of a written fault; empty if it has none. */
     public static String kindOf(Tree fault) {
-        return Tree.keysOf(fault).stream()
-                .filter(key -> !TIMES.contains(key))
-                .findFirst()
-                .orElse("");
+        return Lists.first(Tree.keysOf(fault), key -> !TIMES.contains(key)).orElse("");
     }
 
     /** The form of a fault, for the schema. */
     public static Syntax syntax(List<FaultKind> kinds) {
         return Syntax.keys(
                 COMMON,
-                kinds.stream()
-                        .map(kind -> new Key(kind.name(), syntax(kind), kind.summary()))
-                        .toList());
+                Lists.map(kinds, kind -> new Key(kind.name(), syntax(kind), kind.summary())));
     }
 
     private static Syntax syntax(FaultKind kind) {
@@ -411,9 +407,8 @@ public final class FaultsReader {
         if (fields == null) {
             return null;
         }
-        List<List<String>> groups = ADD_OR_REMOVE.stream()
-                .map(word -> targets.nodes(fields.find(word)))
-                .toList();
+        List<List<String>> groups =
+                Lists.map(ADD_OR_REMOVE, word -> targets.nodes(fields.find(word)));
         if (fields.has("add") == fields.has("remove")) {
             fields.missing(
                     tree.place(),
@@ -505,8 +500,7 @@ public final class FaultsReader {
     /** Reads the targets and the settings of a fault. */
     private @Nullable Fields fields(
             FaultKind kind, Tree tree, List<String> targetKeys, SettingsReader reader) {
-        List<String> keys =
-                Stream.concat(targetKeys.stream(), reader.names().stream()).toList();
+        List<String> keys = Lists.concat(targetKeys, reader.names());
         String example = targetKeys.contains(ON)
                 ? targetKeys.getFirst() + ": leader"
                 : example(kind, targetKeys);
@@ -519,9 +513,7 @@ public final class FaultsReader {
      * comes first.
      */
     private static String example(FaultKind kind, List<String> targetKeys) {
-        return kind.settings().stream()
-                .filter(setting -> !setting.fallback().isEmpty())
-                .findFirst()
+        return Lists.first(kind.settings(), setting -> !setting.fallback().isEmpty())
                 .map(setting -> setting.name() + ": " + setting.fallback())
                 .orElse(targetKeys.getFirst() + ": leader");
     }

@@ -1,5 +1,7 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Lists;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -362,10 +364,7 @@ public final class FieldTerms {
     }
 
     private static Optional<Hint> first(List<Term> terms, Guess guess) {
-        return terms.stream()
-                .filter(term -> term.fits(guess))
-                .findFirst()
-                .map(term -> term.hintFor(guess));
+        return Lists.first(terms, term -> term.fits(guess)).map(term -> term.hintFor(guess));
     }
 
     private static String plain(String word) {

@@ -3,6 +3,7 @@ package dev.anachron.load.section;
 import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.load.yaml.Problems;
@@ -104,9 +105,8 @@ public final class SetupValues {
         UnusedSettings.find(written.without("faults"), setup, all.effects);
         Mapping whole = resolved.section("cluster");
         all.names(cluster.text("system"));
-        List<Entry> versions = cluster.section("versions").entries().stream()
-                .filter(all.effects::mayHaveEffect)
-                .toList();
+        List<Entry> versions =
+                Lists.filter(cluster.section("versions").entries(), all.effects::mayHaveEffect);
         all.settings(cluster.section("settings"), whole.section("settings"), versions);
         versions.forEach(all::version);
         cluster.section("disk")
@@ -202,9 +202,8 @@ public final class SetupValues {
     }
 
     private List<ScriptStep> steps(ClientPlan plan) {
-        return setup.script().stream()
-                .filter(step -> step.client().equals(plan.settings().id()))
-                .toList();
+        return Lists.filter(
+                setup.script(), step -> step.client().equals(plan.settings().id()));
     }
 
     private List<String> levelsOfSteps(ClientPlan plan, boolean reads) {
@@ -219,8 +218,7 @@ public final class SetupValues {
 
     private void settings(Mapping written, Mapping resolved, List<Entry> versions) {
         List<Setting> declared = setup.cluster().protocol().settings();
-        List<Setting> effective =
-                declared.stream().filter(UnusedSettings.acting(setup)).toList();
+        List<Setting> effective = Lists.filter(declared, UnusedSettings.acting(setup));
         String main = protocol.equals("raft") ? "reads" : "replication";
         boolean chooses = effective.stream()
                 .anyMatch(setting ->

@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.fault.Targets;
 import dev.anachron.load.yaml.Fields;
@@ -8,8 +9,6 @@ import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Tree;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
     static final String ALL = "all";
 
     private static final List<String> NODE_ROLES =
-            Targets.ROLES.stream().filter(role -> !role.equals(Targets.CLIENTS)).toList();
+            Lists.filter(Targets.ROLES, role -> !role.equals(Targets.CLIENTS));
 
     /** Targets of a fault on nodes. */
     List<String> nodes(@Nullable Tree tree) {
@@ -86,9 +85,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
             problems.add(
                     word.place(),
                     "each shard has a '" + text + "'; expected one of "
-                            + shards().stream()
-                                    .map(shard -> Targets.of(text, shard))
-                                    .collect(Collectors.joining(", ")));
+                            + Lists.join(", ", shards(), shard -> Targets.of(text, shard)));
             return List.of();
         }
         boolean isName = parties.clients().contains(text) || parties.groups().containsKey(text);
@@ -114,11 +111,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
         } else if (parties.regions().containsKey(text)) {
             problems.add(word.place(), "'" + text + "' is a region; expected " + REGION + text);
         } else if (parties.certain()) {
-            problems.unknown(
-                    word.place(),
-                    "target",
-                    text,
-                    Stream.concat(possible.stream(), roles.stream()).toList());
+            problems.unknown(word.place(), "target", text, Lists.concat(possible, roles));
         }
         return List.of();
     }
@@ -157,7 +150,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
     }
 
     private List<String> shards() {
-        return parties.shards().all().stream().map(Shard::name).toList();
+        return Lists.map(parties.shards().all(), Shard::name);
     }
 
     private List<String> region(Fields.Word word, List<String> possible) {
@@ -174,7 +167,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
                     word.place(), "region", name, List.copyOf(parties.regions().keySet()));
             return List.of();
         }
-        List<String> inRegion = members.stream().filter(possible::contains).toList();
+        List<String> inRegion = Lists.filter(members, possible::contains);
         if (inRegion.isEmpty() && parties.certain()) {
             problems.add(
                     word.place(),

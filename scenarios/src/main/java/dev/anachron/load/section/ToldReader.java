@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Measure;
@@ -105,7 +106,7 @@ public final class ToldReader {
     /** The items under a key that can be read, and whose variants ran. */
     private <T> List<T> readSelected(
             String key, Function<Tree, @Nullable T> reader, Predicate<T> ran) {
-        return Fields.readEach(items(key), reader).stream().filter(ran).toList();
+        return Lists.filter(Fields.readEach(items(key), reader), ran);
     }
 
     /**
@@ -120,9 +121,8 @@ public final class ToldReader {
                 continue;
             }
             if (ran(slide)) {
-                List<Variant> shown = running.stream()
-                        .filter(variant -> slide.variants().contains(storedName(variant.name())))
-                        .toList();
+                List<Variant> shown = Lists.filter(
+                        running, variant -> slide.variants().contains(storedName(variant.name())));
                 SlidesReader.checkNames((Mapping) item, shown, problems);
             } else if (isUserFile) {
                 problems.notice(
@@ -175,7 +175,7 @@ public final class ToldReader {
     private Mapping within(Mapping root, String key, Predicate<Tree> wanted) {
         Tree written = root.value(key);
         List<Tree> all = items(key);
-        List<Tree> kept = all.stream().filter(wanted).toList();
+        List<Tree> kept = Lists.filter(all, wanted);
         if (written == null || kept.size() == all.size()) {
             return root;
         }
@@ -269,8 +269,7 @@ public final class ToldReader {
         if (content.group(2) == null && content.group(3) == null && variants.contains(name)) {
             return new Named(storedName(name));
         }
-        List<String> possible =
-                Stream.concat(values.stream(), variants.stream()).toList();
+        List<String> possible = Lists.concat(values, variants);
         problems.unknown(place, "measure or variant", name, possible);
         return new Words("");
     }

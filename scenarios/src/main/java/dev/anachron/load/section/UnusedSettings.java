@@ -1,6 +1,7 @@
 package dev.anachron.load.section;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.Guarantee;
@@ -100,9 +101,7 @@ public final class UnusedSettings {
     }
 
     private static List<Entry> entries(@Nullable Tree tree) {
-        return Tree.entriesOf(tree).stream()
-                .filter(entry -> !entry.value().isNothing())
-                .toList();
+        return Lists.filter(Tree.entriesOf(tree), entry -> !entry.value().isNothing());
     }
 
     // Protocols and workloads
@@ -234,9 +233,8 @@ public final class UnusedSettings {
     public static @Nullable ClientPlan plan(Mapping written, Setup setup) {
         String name = written.text("name");
         String first = written.value("count") == null ? name : name + "1";
-        return setup.clients().stream()
-                .filter(client -> client.settings().id().name().equals(first))
-                .findFirst()
+        return Lists.first(
+                        setup.clients(), client -> client.settings().id().name().equals(first))
                 .orElse(null);
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.load.stored;
 
+import dev.anachron.base.Lists;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.yaml.Changes;
@@ -24,9 +25,7 @@ record StoredVariation(Mapping stored, Mapping today) {
         List<Entry> old = Tree.entriesOf(sweep.value("vary"));
         List<Entry> all = new ArrayList<>();
         for (Entry entry : old) {
-            rewritings(entry).stream()
-                    .filter(other -> givesSameRuns(entry, other))
-                    .findFirst()
+            Lists.first(rewritings(entry), other -> givesSameRuns(entry, other))
                     .ifPresentOrElse(
                             all::add,
                             () -> notices.notice(
@@ -86,9 +85,8 @@ record StoredVariation(Mapping stored, Mapping today) {
                         Changes.apply(ResolvedYaml.variant(root, plan, ignored), change, ignored))
                 .map(tree -> migrate ? StoredVariant.migrated(tree, head.seed(), ignored) : tree)
                 .map(tree -> StoredScenario.SECTIONS.stream()
-                        .map(key -> Tree.itemsOf(tree.value(key)).stream()
-                                .map(StoredVariation::unordered)
-                                .toList())
+                        .map(key -> Lists.map(
+                                Tree.itemsOf(tree.value(key)), StoredVariation::unordered))
                         .toList())
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.anachron.load.variant;
 
+import dev.anachron.base.Lists;
 import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.section.LatencyReader;
 import dev.anachron.load.yaml.AllClients;
@@ -42,8 +43,7 @@ public final class DroppedSettings {
         }
         List<Entry> kept = new ArrayList<>();
         for (Entry entry : map.entries()) {
-            List<String> below =
-                    Stream.concat(path.stream(), Stream.of(entry.key())).toList();
+            List<String> below = Lists.concat(path, List.of(entry.key()));
             if (!entry.value().isNothing()
                     || isChoice(path, Changes.valueAt(root, path))
                     || Changes.valueAt(root, below) == null) {
@@ -105,8 +105,7 @@ public final class DroppedSettings {
             return;
         }
         for (Entry old : Tree.entriesOf(Changes.valueAt(root, path))) {
-            List<String> below =
-                    Stream.concat(path.stream(), Stream.of(old.key())).toList();
+            List<String> below = Lists.concat(path, List.of(old.key()));
             if (current.find(old.key()) != null) {
                 collectLost(root, variant, below, prefix + old.key() + ".", lost);
             } else if (!old.value().isNothing()

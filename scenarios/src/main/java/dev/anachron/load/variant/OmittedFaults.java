@@ -1,5 +1,6 @@
 package dev.anachron.load.variant;
 
+import dev.anachron.base.Lists;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
@@ -92,9 +93,7 @@ public final class OmittedFaults {
     }
 
     private static List<String> omitted(Mapping fault) {
-        return Tree.itemsOf(fault.value(FaultsReader.OMITTED)).stream()
-                .map(Tree::textOf)
-                .toList();
+        return Lists.map(Tree.itemsOf(fault.value(FaultsReader.OMITTED)), Tree::textOf);
     }
 
     private static long atNanos(Mapping fault) {

@@ -1,5 +1,6 @@
 package dev.anachron.load.variant;
 
+import dev.anachron.base.Lists;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.yaml.AllClients;
 import dev.anachron.load.yaml.Changes;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Named choices of a scenario: {@code parameters: { model: { ssd: {…}, disk: {…} } }}, where each
@@ -101,9 +101,7 @@ public final class Parameters {
                 && !change.key().contains(".")
                 && !ScenarioReader.KEYS.contains(change.key());
         if (unknown) {
-            List<String> possible = Stream.concat(
-                            choicesByName.keySet().stream(), ScenarioReader.KEYS.stream())
-                    .toList();
+            List<String> possible = Lists.concat(choicesByName.keySet(), ScenarioReader.KEYS);
             problems.unknown(change.place(), "key", change.key(), possible);
         }
         return unknown;
@@ -151,7 +149,7 @@ public final class Parameters {
             }
         }
         if (word != null) {
-            List<String> possible = choices.stream().map(Entry::key).toList();
+            List<String> possible = Lists.map(choices, Entry::key);
             problems.unknown(wanted.place(), wanted.key(), word, possible);
         }
         return choices.getFirst();

@@ -1,5 +1,6 @@
 package dev.anachron.program.language;
 
+import dev.anachron.base.Lists;
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.program.process.Launcher;
 import dev.anachron.program.process.VirtualClock;
@@ -83,9 +84,7 @@ public record GoPackage(Path place, Launcher launcher) {
         words.addAll(
                 inModule && Files.isDirectory(place)
                         ? List.of(".")
-                        : files(place).stream()
-                                .map(file -> "./" + file.getFileName())
-                                .toList());
+                        : Lists.map(files(place), file -> "./" + file.getFileName()));
         launcher.handOver(folder);
         go(goRoot, words);
         if (FileStart.begin(executable).equals("!<ar")) {

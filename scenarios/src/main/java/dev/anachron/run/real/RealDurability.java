@@ -1,5 +1,6 @@
 package dev.anachron.run.real;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -25,9 +26,7 @@ record RealDurability(Verdict verdict, double lostWrites) {
         new ObservedLosses(new Dossier(run.history(), run.trace()), lost)
                 .lost()
                 .forEach(missing -> lost.add(missing.write()));
-        long acknowledged = run.history().operations().stream()
-                .filter(BindingWrites::isBinding)
-                .count();
+        long acknowledged = Lists.count(run.history().operations(), BindingWrites::isBinding);
         if (!lost.isEmpty()) {
             Operation first = lost.getFirst();
             return new RealDurability(

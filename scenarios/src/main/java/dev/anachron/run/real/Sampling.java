@@ -1,6 +1,7 @@
 package dev.anachron.run.real;
 
 import dev.anachron.base.Action;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -169,9 +170,8 @@ final class Sampling {
     }
 
     private boolean faultMissed() {
-        long planned = setup.faults().stream()
-                .filter(fault -> fault.fault().type() != FaultType.TIMEOUT)
-                .count();
+        long planned =
+                Lists.count(setup.faults(), fault -> fault.fault().type() != FaultType.TIMEOUT);
         return planned
                 > run.faults().stream()
                         .filter(fault -> fault.type() != FaultType.TIMEOUT
@@ -246,9 +246,8 @@ final class Sampling {
 
     /** The longest pause of writes. It counts from the first acknowledgement, since simulated nodes begin without a leader. */
     private double writePauseMillis() {
-        List<Operation> changes = run.history().operations().stream()
-                .filter(operation -> !operation.isRead())
-                .toList();
+        List<Operation> changes =
+                Lists.filter(run.history().operations(), operation -> !operation.isRead());
         long[] ends = changes.stream()
                 .filter(Operation::ok)
                 .mapToLong(Operation::returnedNanos)
@@ -283,8 +282,7 @@ final class Sampling {
             List<Operation> within = ended.getOrDefault(i, List.of());
             double from = OverTime.seconds(windows.fromNanos(i));
             double to = OverTime.seconds(windows.toNanos(i));
-            long writes =
-                    within.stream().filter(operation -> !operation.isRead()).count();
+            long writes = Lists.count(within, operation -> !operation.isRead());
             all.add(new RunSample.Window(
                     (from + to) / 2,
                     (double) writes / (to - from),
@@ -299,9 +297,7 @@ final class Sampling {
     }
 
     private static double stalePercent(List<ReadStaleness> reads) {
-        return PERCENT
-                * (double) reads.stream().filter(ReadStaleness::stale).count()
-                / reads.size();
+        return PERCENT * (double) Lists.count(reads, ReadStaleness::stale) / reads.size();
     }
 
     private static double medianMillis(Stream<Operation> operations) {

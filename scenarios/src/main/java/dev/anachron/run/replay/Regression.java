@@ -1,5 +1,6 @@
 package dev.anachron.run.replay;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.Verdict;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.report.Judged;
@@ -123,9 +124,7 @@ public final class Regression {
                 changedVerdicts(variant, now.verdicts()),
                 changedNumbers(stored, variant, now),
                 FailureStatus.of(variant, stored.unmet(variant), now),
-                now.vacuity().untested().stream()
-                        .map(met -> met.expectation().text())
-                        .toList());
+                Lists.map(now.vacuity().untested(), met -> met.expectation().text()));
     }
 
     /** The stored numbers that the new run does not give. */
@@ -148,9 +147,7 @@ public final class Regression {
                 changed.put(measure, new Change(measure, before, repeated, ""));
             }
         });
-        return changed.values().stream()
-                .filter(change -> !change.then().equals(change.now()))
-                .toList();
+        return Lists.filter(changed.values(), change -> !change.then().equals(change.now()));
     }
 
     /** The changed verdicts. Checkers that did not exist then are left out. */

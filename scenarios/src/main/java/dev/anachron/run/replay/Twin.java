@@ -72,7 +72,7 @@ public record Twin(
     }
 
     private static TraceLines lines(Judged judged) {
-        return TraceLines.shown(judged.run().trace());
+        return TraceLines.shown(judged.trace());
     }
 
     /** The measures that the variant has expectations about, if they have a value in at least one run. */

@@ -1,5 +1,6 @@
 package dev.anachron.search.explore;
 
+import dev.anachron.base.Lists;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultKind.Shape;
 import dev.anachron.fault.Faults;
@@ -96,10 +97,7 @@ record Frame(
     }
 
     private static FaultKind kind(List<String> keys) {
-        return Faults.ALL.stream()
-                .filter(kind -> keys.contains(kind.name()))
-                .findFirst()
-                .orElseThrow();
+        return Lists.first(Faults.ALL, kind -> keys.contains(kind.name())).orElseThrow();
     }
 
     /** The set-up until this moment. */

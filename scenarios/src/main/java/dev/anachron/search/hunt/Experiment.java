@@ -3,6 +3,7 @@ package dev.anachron.search.hunt;
 import static dev.anachron.search.hunt.FaultSampler.TREES;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.convergence.Convergence;
@@ -28,9 +29,7 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
     private static final int KEYS_AT_MOST = 4;
 
     Experiment {
-        faults = faults.stream()
-                .sorted(Comparator.comparingLong(RandomFault::atNanos))
-                .toList();
+        faults = Lists.sorted(faults, Comparator.comparingLong(RandomFault::atNanos));
     }
 
     static long drawSeed(RandomStream random) {
@@ -58,10 +57,7 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
 
     private Experiment without(RandomFaultKind kind) {
         return new Experiment(
-                configuration,
-                seed,
-                faults.stream().filter(fault -> fault.kind() != kind).toList(),
-                endNanos);
+                configuration, seed, Lists.filter(faults, fault -> fault.kind() != kind), endNanos);
     }
 
     /** The experiment as a scenario. */
@@ -91,8 +87,6 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
         }
         return faults.isEmpty()
                 ? draft
-                : draft.with(
-                        "faults",
-                        TREES.of(faults.stream().map(RandomFault::tree).toList()));
+                : draft.with("faults", TREES.of(Lists.map(faults, RandomFault::tree)));
     }
 }

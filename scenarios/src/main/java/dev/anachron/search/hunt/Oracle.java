@@ -1,5 +1,6 @@
 package dev.anachron.search.hunt;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
@@ -107,7 +108,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
      * the removed node may not know of it (Raft dissertation, section 4.2.3).
      */
     private static boolean mustRecover(Setup setup) {
-        long lasting = setup.faults().stream().filter(LivenessWatch::isForGood).count();
+        long lasting = Lists.count(setup.faults(), LivenessWatch::isForGood);
         boolean removes = setup.faults().stream()
                 .anyMatch(planned -> planned.fault().type() == FaultType.REMOVAL);
         boolean disordered = setup.cluster().protocol().reliesOnOrder()
@@ -226,9 +227,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
     }
 
     private static List<Checker> checkers(List<String> promises) {
-        return promises.stream()
-                .map(promise -> Objects.requireNonNull(CHECKERS.get(promise)))
-                .toList();
+        return Lists.map(promises, promise -> Objects.requireNonNull(CHECKERS.get(promise)));
     }
 
     /** Whether all is healed, and the last reads come late enough. The checker allows a second, and long timeouts need more. */

@@ -3,6 +3,7 @@ package dev.anachron.search.hunt;
 import static dev.anachron.search.hunt.FaultSampler.TREES;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
@@ -179,7 +180,7 @@ final class Subject {
                 .map(Checker::name)
                 .filter(name -> !name.equals(NoExceptions.NAME))
                 .toList();
-        List<String> limited = limits.stream().map(Expectation::subject).toList();
+        List<String> limited = Lists.map(limits, Expectation::subject);
         List<String> possible = Stream.of(
                         known, limited, List.of(NoExceptions.NAME, Storm.PROMISE, Scope.LIVENESS))
                 .flatMap(List::stream)
@@ -333,13 +334,11 @@ final class Subject {
         List<Setting> settings = calm.cluster().protocol().settings();
         SortedMap<String, List<String>> values = new TreeMap<>();
         scope.varied().forEach((name, given) -> {
-            Setting setting = settings.stream()
-                    .filter(candidate -> candidate.name().equals(name))
-                    .findFirst()
+            Setting setting = Lists.first(
+                            settings, candidate -> candidate.name().equals(name))
                     .orElseThrow(() -> new UnhuntableException("'" + name
                             + "' is no setting of the protocol"
-                            + Nearest.expectation(
-                                    name, settings.stream().map(Setting::name).toList())));
+                            + Nearest.expectation(name, Lists.map(settings, Setting::name))));
             List<String> choices = !given.isEmpty()
                     ? given
                     : setting.kind() == Setting.Kind.FLAG

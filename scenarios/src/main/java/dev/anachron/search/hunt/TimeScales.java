@@ -2,6 +2,7 @@ package dev.anachron.search.hunt;
 
 import static dev.anachron.search.hunt.FaultSampler.TREES;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Tree;
@@ -20,9 +21,7 @@ record TimeScales(long timeoutNanos, long latencyNanos, long gapNanos) {
         long longest = subject.longestTimeoutNanos();
         long timeout = random.chance(0.8) ? longest : random.pick(subject.timeoutsNanos);
         // A much shorter timer would make the experiment dense with faults and operations.
-        long shortest = subject.timeoutsNanos.stream()
-                .filter(nanos -> nanos >= longest / 30)
-                .findFirst()
+        long shortest = Lists.first(subject.timeoutsNanos, nanos -> nanos >= longest / 30)
                 .orElseThrow();
         long latency =
                 Times.rounded(Math.min(shortest / 5, timeout / random.pick(List.of(100, 50, 25))));

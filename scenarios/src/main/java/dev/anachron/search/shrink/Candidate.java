@@ -1,6 +1,7 @@
 package dev.anachron.search.shrink;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -302,10 +303,6 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
             }
         }
         return new Candidate(
-                moved,
-                steps.stream()
-                        .map(step -> step.at(to.applyAsLong(step.atNanos())))
-                        .toList(),
-                through);
+                moved, Lists.map(steps, step -> step.at(to.applyAsLong(step.atNanos()))), through);
     }
 }

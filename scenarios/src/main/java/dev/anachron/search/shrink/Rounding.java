@@ -1,5 +1,6 @@
 package dev.anachron.search.shrink;
 
+import dev.anachron.base.Lists;
 import dev.anachron.scenario.Setup;
 
 import java.util.Comparator;
@@ -15,9 +16,8 @@ record Rounding(Trying trying) {
 
     void run() {
         // This saves a try for each event of a long script.
-        trying.first(UNITS_NANOS.stream()
-                .map(unit -> moved(moment -> moment + Math.floorMod(-moment, unit)))
-                .toList());
+        trying.first(Lists.map(
+                UNITS_NANOS, unit -> moved(moment -> moment + Math.floorMod(-moment, unit))));
         for (long at : trying.smallest().moments(trying.setup())) {
             trying.first(UNITS_NANOS.stream()
                     .filter(unit -> at % unit != 0)
@@ -30,8 +30,7 @@ record Rounding(Trying trying) {
 
     private Candidate moved(LongUnaryOperator to) {
         Candidate moved = trying.smallest().moved(trying.setup(), to);
-        return moved.with(moved.steps().stream()
-                .sorted(Comparator.comparingLong(Setup.ScriptStep::atNanos))
-                .toList());
+        return moved.with(
+                Lists.sorted(moved.steps(), Comparator.comparingLong(Setup.ScriptStep::atNanos)));
     }
 }

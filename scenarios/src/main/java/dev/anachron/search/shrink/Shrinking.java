@@ -3,6 +3,7 @@ package dev.anachron.search.shrink;
 import static dev.anachron.base.SimTime.MILLI;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.load.EditableScenario;
@@ -150,15 +151,14 @@ record Shrinking(Trying trying) {
         trying.fewest(
                 clients,
                 kept -> current.with(frame -> keeping(frame, clients, kept))
-                        .with(current.steps().stream()
-                                .filter(step -> kept.contains(step.client().name()))
-                                .toList()));
+                        .with(Lists.filter(
+                                current.steps(),
+                                step -> kept.contains(step.client().name()))));
     }
 
     /** Removes nodes. A smaller cluster may need smaller quorums, so each subset is also tried with majorities. */
     private void removeNodes() {
-        List<String> nodes =
-                trying.setup().cluster().nodes().stream().map(NodeId::name).toList();
+        List<String> nodes = Lists.map(trying.setup().cluster().nodes(), NodeId::name);
         Candidate current = smallest().with("cluster.nodes", nodes.toString());
         if (nodes.size() > FEW_NODES) {
             trying.fewest(nodes, kept -> current.with(frame -> keeping(frame, nodes, kept)));
@@ -212,9 +212,8 @@ record Shrinking(Trying trying) {
         List<ScriptStep> steps = current.steps();
         trying.fewest(
                 steps.stream().filter(step -> step.asks() != null).toList(),
-                kept -> current.with(steps.stream()
-                        .map(step -> kept.contains(step) ? step : step.asking(null))
-                        .toList()));
+                kept -> current.with(
+                        Lists.map(steps, step -> kept.contains(step) ? step : step.asking(null))));
     }
 
     private void removeSteps() {
@@ -233,8 +232,7 @@ record Shrinking(Trying trying) {
     private void removeIdleClients() {
         Candidate current = smallest();
         List<String> all = clientNames();
-        List<String> busy =
-                current.steps().stream().map(step -> step.client().name()).toList();
+        List<String> busy = Lists.map(current.steps(), step -> step.client().name());
         if (!Candidate.hasWorkloads(trying.setup()) && !busy.containsAll(all)) {
             trying.take(current.with(frame -> keeping(frame, all, busy)));
         }
@@ -321,9 +319,8 @@ record Shrinking(Trying trying) {
         if (hasGroups()) {
             return;
         }
-        List<NodeId> clients = trying.setup().clients().stream()
-                .map(client -> client.settings().id())
-                .toList();
+        List<NodeId> clients =
+                Lists.map(trying.setup().clients(), client -> client.settings().id());
         Candidate current = smallest();
         List<Candidate> merged = new ArrayList<>();
         for (NodeId from : clients) {
@@ -373,9 +370,7 @@ record Shrinking(Trying trying) {
     private void fixLatency() {
         Candidate current = smallest();
         if (!current.frame().text("network.latency").matches("\\d+ms|")) {
-            trying.first(LATENCIES.stream()
-                    .map(latency -> current.with("network.latency", latency))
-                    .toList());
+            trying.first(Lists.map(LATENCIES, latency -> current.with("network.latency", latency)));
         }
     }
 
@@ -449,11 +444,11 @@ record Shrinking(Trying trying) {
 
     /** Shorter round durations; for a duration that is not round, also the next longer one. */
     private static List<Long> gaps(long gapNanos) {
-        List<Long> plain = ROUND_MILLIS.stream().map(millis -> millis * MILLI).toList();
+        List<Long> plain = Lists.map(ROUND_MILLIS, millis -> millis * MILLI);
         List<Long> gaps = new ArrayList<>();
         plain.stream().filter(gap -> gap < gapNanos).forEach(gaps::add);
         if (!plain.contains(gapNanos)) {
-            plain.stream().filter(gap -> gap > gapNanos).findFirst().ifPresent(gaps::add);
+            Lists.first(plain, gap -> gap > gapNanos).ifPresent(gaps::add);
             if (gapNanos % MILLI != 0) {
                 gaps.add((gapNanos / MILLI + 1) * MILLI);
             }
@@ -462,9 +457,8 @@ record Shrinking(Trying trying) {
     }
 
     private List<String> clientNames() {
-        return trying.setup().clients().stream()
-                .map(client -> client.settings().id().name())
-                .toList();
+        return Lists.map(
+                trying.setup().clients(), client -> client.settings().id().name());
     }
 
     private Candidate smallest() {

@@ -1,5 +1,6 @@
 package dev.anachron.teach.course;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
@@ -31,10 +32,8 @@ final class ServiceGoal {
      * @param start runs that scenario, which is only needed in case of doubt
      */
     static Optional<Goal> missed(Run solution, Supplier<Run> start) {
-        long firstFaultNanos = solution.faults().stream()
-                .mapToLong(FaultReport::atNanos)
-                .min()
-                .orElse(SimTime.NEVER);
+        long firstFaultNanos =
+                Lists.min(solution.faults(), FaultReport::atNanos).orElse(SimTime.NEVER);
         List<String> failures = failures(solution, firstFaultNanos);
         if (!failures.isEmpty()) {
             failures.removeAll(failures(start.get(), firstFaultNanos));

@@ -1,5 +1,6 @@
 package dev.anachron.teach.course;
 
+import dev.anachron.base.Lists;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
@@ -148,9 +149,7 @@ public record SiteMap(
     }
 
     private List<Lesson> lessons() {
-        return syllabus.lessons().stream()
-                .filter(lesson -> scenarios.contains(lesson.scenario()))
-                .toList();
+        return Lists.filter(syllabus.lessons(), lesson -> scenarios.contains(lesson.scenario()));
     }
 
     public static String lessonPage(String scenario) {

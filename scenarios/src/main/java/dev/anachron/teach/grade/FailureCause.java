@@ -36,7 +36,7 @@ record FailureCause(Judged judged) {
     }
 
     private CheckedSteps checkedSteps() {
-        return judged.run().trace().aftermath().steps();
+        return judged.trace().aftermath().steps();
     }
 
     String text() {

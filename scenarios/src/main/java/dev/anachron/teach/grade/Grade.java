@@ -1,5 +1,6 @@
 package dev.anachron.teach.grade;
 
+import dev.anachron.base.Lists;
 import dev.anachron.load.course.Lab;
 import dev.anachron.search.shrink.Specimen;
 import java.util.ArrayList;
@@ -31,9 +32,7 @@ public record Grade(List<Mark> marks, Hint hint, boolean repeats) {
     /** No points, for code that cannot be run. */
     public static Grade unusable(Lab lab, String why) {
         return new Grade(
-                lab.tasks().stream()
-                        .map(task -> new Mark(task, "The code cannot be run."))
-                        .toList(),
+                Lists.map(lab.tasks(), task -> new Mark(task, "The code cannot be run.")),
                 new Hint(why.lines().toList(), null),
                 true);
     }

@@ -1,5 +1,6 @@
 package dev.anachron.teach.grade;
 
+import dev.anachron.base.Lists;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
@@ -135,9 +136,7 @@ public final class Grading {
                 return new TaskFailure.Plain(e + " in " + line);
             }
         }
-        return whyUntested.values().stream()
-                .filter(reasons -> !reasons.isEmpty())
-                .findFirst()
+        return Lists.first(whyUntested.values(), reasons -> !reasons.isEmpty())
                 .map(reasons -> new TaskFailure.Plain("The runs show nothing about your nodes: "
                         + String.join("; ", reasons) + "."))
                 .orElse(null);
@@ -150,9 +149,7 @@ public final class Grading {
     }
 
     private static List<Judged> runs(Loaded loaded, TraceStores stores) {
-        return loaded.scenario().variants().stream()
-                .map(variant -> run(loaded, variant, stores))
-                .toList();
+        return Lists.map(loaded.scenario().variants(), variant -> run(loaded, variant, stores));
     }
 
     private static Judged run(Loaded loaded, Variant variant, TraceStores stores) {
@@ -186,7 +183,7 @@ public final class Grading {
     }
 
     private static List<String> hashes(List<Judged> runs) {
-        return runs.stream().map(run -> run.run().trace().hash()).toList();
+        return Lists.map(runs, run -> run.run().trace().hash());
     }
 
     /**
@@ -218,9 +215,7 @@ public final class Grading {
                 false);
         Hunt.Budget budget = new Hunt.Budget(plan.runs(), Hunt.Budget.UNLIMITED, Design.Part.WHOLE);
         Loaded loaded = ScenarioLoader.load(task.scenario(), Overrides.NONE);
-        for (Variant variant : loaded.scenario().variants().stream()
-                .filter(studentCode::isGraded)
-                .toList()) {
+        for (Variant variant : Lists.filter(loaded.scenario().variants(), studentCode::isGraded)) {
             Hunt hunt = new Hunt(EditableScenario.of(loaded.variantYaml(variant.name())), scope);
             int jobs = TaskFailure.jobs(variant.setup());
             Hunt.Result result = hunt.run(

@@ -97,7 +97,7 @@ sealed interface TaskFailure {
             }
             EditableScenario shorter = EditableScenario.of(
                             loaded.drawnYamls().getOrDefault(name, whole.yaml()))
-                    .until(setup, judged.run().simulatedNanos());
+                    .until(setup, judged.simulatedNanos());
             return shorter.setup().isPresent() ? shorter : whole;
         }
 

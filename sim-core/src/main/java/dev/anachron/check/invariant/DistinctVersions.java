@@ -1,5 +1,6 @@
 package dev.anachron.check.invariant;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.order.WriteOrder;
@@ -45,9 +46,7 @@ final class DistinctVersions {
                         written.value(),
                         madeOf == null
                                 ? null
-                                : madeOf.stream()
-                                        .map(source -> sourceOf(written, source))
-                                        .toList());
+                                : Lists.map(madeOf, source -> sourceOf(written, source)));
         List<Version> earlier = uses.computeIfAbsent(written.version(), _ -> new ArrayList<>());
         Write first = order.find(written.version());
         Write write = earlier.isEmpty() && first != null

@@ -1,6 +1,7 @@
 package dev.anachron.check.invariant;
 
 import dev.anachron.base.Counts;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -34,8 +35,7 @@ public final class Guard {
             new StateMachineSafety());
 
     /** The names of the properties. */
-    public static final List<String> PROMISES =
-            INVARIANTS.stream().map(invariant -> invariant.name).toList();
+    public static final List<String> PROMISES = Lists.map(INVARIANTS, invariant -> invariant.name);
 
     private final List<Property> properties;
     private final LogStates states;
@@ -58,14 +58,12 @@ public final class Guard {
     /** A guard of those properties that are among these promises. */
     public Guard(Collection<String> promises) {
         this(
-                INVARIANTS.stream()
-                        .filter(invariant -> promises.contains(invariant.name))
-                        .toList(),
+                Lists.filter(INVARIANTS, invariant -> promises.contains(invariant.name)),
                 new LogStates(true));
     }
 
     Guard(List<Invariant> invariants, LogStates states) {
-        this.properties = invariants.stream().map(Property::new).toList();
+        this.properties = Lists.map(invariants, Property::new);
         this.states = states;
     }
 
@@ -103,15 +101,11 @@ public final class Guard {
     /** A property is undecided if it only seems broken in a log whose facts contradict each other. */
     private Breach breach(Property property) {
         Verdict verdict = property.verdict();
-        BrokenRule contradiction = contradictions.of(verdict.evidence().stream()
-                .flatMap(piece -> piece.parties().stream())
-                .toList());
+        BrokenRule contradiction =
+                contradictions.of(Lists.flatMap(verdict.evidence(), piece -> piece.parties()));
         // A gap in a log both contradicts the facts and breaks the property, so its verdict stays.
         boolean isSameFact = contradiction != null
-                && verdict.evidence().stream()
-                        .map(Evidence::noted)
-                        .toList()
-                        .equals(contradiction.facts());
+                && Lists.map(verdict.evidence(), Evidence::noted).equals(contradiction.facts());
         if (contradiction == null || !(isSameFact || property.invariant.readsLogs())) {
             return new Breach(property.invariant.name, verdict);
         }

@@ -1,5 +1,6 @@
 package dev.anachron.check.invariant;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Dossier.Retained;
@@ -80,9 +81,7 @@ public final class ProvenLosses {
             return List.of();
         }
         Remains remains = part.answer(REMAINS);
-        return BindingWrites.of(part).stream()
-                .filter(write -> !remains.has(write))
-                .toList();
+        return Lists.filter(BindingWrites.of(part), write -> !remains.has(write));
     }
 
     private static Remains findRemains(Dossier part) {

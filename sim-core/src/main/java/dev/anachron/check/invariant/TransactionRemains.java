@@ -2,6 +2,7 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
 import dev.anachron.history.History;
@@ -43,9 +44,7 @@ final class TransactionRemains implements Remains {
     /** The writes that a transaction's client was told of. */
     static List<Action> writes(Operation operation) {
         return operation.value() instanceof Value.Actions done
-                ? done.actions().stream()
-                        .filter(action -> action.kind().writes())
-                        .toList()
+                ? Lists.filter(done.actions(), action -> action.kind().writes())
                 : List.of();
     }
 
@@ -55,7 +54,7 @@ final class TransactionRemains implements Remains {
     }
 
     private Optional<Action> missing(Operation transaction) {
-        return writes(transaction).stream().filter(write -> !isThere(write)).findFirst();
+        return Lists.first(writes(transaction), write -> !isThere(write));
     }
 
     private boolean isThere(Action write) {

@@ -3,6 +3,7 @@ package dev.anachron.check.lattice;
 import static dev.anachron.check.lattice.Lattice.LINEARIZABLE;
 import static dev.anachron.check.lattice.Lattice.SEQUENTIAL;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.Version;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
@@ -73,7 +74,7 @@ public final class CheckerRunner {
 
     /** The verdicts of the checkers, in the same order. All of them are asked for. */
     public static Map<String, Verdict> judge(List<Checker> checkers, Dossier run) {
-        return withReasons(checkers, run, checkers.stream().map(Checker::name).toList());
+        return withReasons(checkers, run, Lists.map(checkers, Checker::name));
     }
 
     /**
@@ -94,9 +95,8 @@ public final class CheckerRunner {
 
     private Map<String, Verdict> judgeAll(List<Checker> checkers) {
         checkers.forEach(checker -> verdicts.put(checker.name(), Verdict.unknown("")));
-        for (Checker checker : checkers.stream()
-                .sorted(Comparator.comparingInt(candidate -> rank(candidate.name())))
-                .toList()) {
+        for (Checker checker : Lists.sorted(
+                checkers, Comparator.comparingInt(candidate -> rank(candidate.name())))) {
             String name = checker.name();
             String reason = implied.get(name);
             verdicts.put(name, reason == null ? search(checker) : confirm(checker, reason));
@@ -122,9 +122,8 @@ public final class CheckerRunner {
     /** Linearizability is about answers alone, so a weaker model refutes it only if it is violated without versions, too. */
     private boolean answersViolate(List<Checker> checkers) {
         Dossier answers = Dossier.of(run.history()
-                .with(run.history().operations().stream()
-                        .map(operation -> operation.with(Version.NONE))
-                        .toList()));
+                .with(Lists.map(
+                        run.history().operations(), operation -> operation.with(Version.NONE))));
         return checkers.stream()
                 .filter(checker -> Lattice.implied(LINEARIZABLE).contains(checker.name()))
                 .filter(checker -> LevelMap.hasStatus(verdicts, checker.name(), Status.INVALID))

@@ -1,5 +1,6 @@
 package dev.anachron.check.linearizability;
 
+import dev.anachron.base.Lists;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
@@ -52,14 +53,13 @@ record Clash(Entries entries, int entry, long ownValue, long otherValue, int fro
     /** Leaves out the reads of one value if the others contradict each other without them. */
     private List<Integer> withoutReads(
             long content, List<Integer> chosen, Predicate<List<Operation>> contradict) {
-        List<Integer> fewer = chosen.stream()
-                .filter(i -> entries.writes(i) || i == entry || entries.content(i) != content)
-                .toList();
+        List<Integer> fewer = Lists.filter(
+                chosen, i -> entries.writes(i) || i == entry || entries.content(i) != content);
         return contradict.test(operationsAt(fewer)) ? fewer : chosen;
     }
 
     private List<Operation> operationsAt(List<Integer> chosen) {
-        return chosen.stream().map(entries::operation).toList();
+        return Lists.map(chosen, entries::operation);
     }
 
     /**
@@ -69,9 +69,7 @@ record Clash(Entries entries, int entry, long ownValue, long otherValue, int fro
     private List<Integer> keyEntries(List<Integer> concerned) {
         NavigableSet<Integer> few = new TreeSet<>(List.of(entry));
         for (long content : new long[] {ownValue, otherValue}) {
-            List<Integer> cluster = concerned.stream()
-                    .filter(i -> entries.content(i) == content)
-                    .toList();
+            List<Integer> cluster = Lists.filter(concerned, i -> entries.content(i) == content);
             cluster.stream().filter(entries::writes).forEach(few::add);
             returnedInTime(cluster)
                     .min(Comparator.comparingLong(entries::answered))

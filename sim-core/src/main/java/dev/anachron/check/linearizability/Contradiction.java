@@ -2,6 +2,7 @@ package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Command.CompareAndSet;
 import dev.anachron.base.Command.Write;
+import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.linearizability.JustInTimeSearch.Answer;
 import dev.anachron.check.linearizability.JustInTimeSearch.Found;
@@ -52,7 +53,7 @@ final class Contradiction {
     private Contradiction(Effects effects, List<Call> calls, long budget) {
         this.effects = effects;
         this.calls = calls;
-        this.relaxed = calls.stream().map(Call::relaxed).toList();
+        this.relaxed = Lists.map(calls, Call::relaxed);
         this.effectOf = calls.stream().mapToInt(effects::effect).toArray();
         this.relaxedEffectOf = relaxed.stream().mapToInt(effects::effect).toArray();
         this.budget = budget;
@@ -72,9 +73,7 @@ final class Contradiction {
      */
     static List<Call> within(EncodedCalls encoded, Found found) {
         List<Call> calls = encoded.calls();
-        long endNanos = calls.stream()
-                .filter(call -> call.operation() == found.stuck())
-                .findFirst()
+        long endNanos = Lists.first(calls, call -> call.operation() == found.stuck())
                 .orElseThrow()
                 .returnedNanos();
         List<Call> prefix = Call.binding(calls.stream()

@@ -1,6 +1,7 @@
 package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Counts;
+import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Checker;
@@ -194,9 +195,7 @@ public final class Linearizable extends AbstractChecker {
 
     /** The operations with their times in the history. */
     private static List<Operation> withRealTimes(History history, List<Operation> operations) {
-        return operations.stream()
-                .map(operation -> history.operation(operation.id()))
-                .toList();
+        return Lists.map(operations, operation -> history.operation(operation.id()));
     }
 
     /**
@@ -236,11 +235,7 @@ public final class Linearizable extends AbstractChecker {
     private static Wording wording(
             List<Operation> timed, EncodedCalls encoded, Found found, OperationWords words) {
         Wording simple = Wordings.simple(
-                timed.stream()
-                        .filter(operation -> operation.id() == found.stuck())
-                        .toList(),
-                timed,
-                words);
+                Lists.filter(timed, operation -> operation.id() == found.stuck()), timed, words);
         return simple != null
                 ? simple
                 : Wordings.of(minimalProof(encoded, found, timed), timed, words);
@@ -258,7 +253,7 @@ public final class Linearizable extends AbstractChecker {
             EncodedCalls encoded, Found found, List<Operation> timed) {
         BitSet core = new BitSet();
         Contradiction.within(encoded, found).forEach(call -> core.set(call.operation()));
-        return timed.stream().filter(operation -> core.get(operation.id())).toList();
+        return Lists.filter(timed, operation -> core.get(operation.id()));
     }
 
     private static Verdict undecided(String key, Found found) {

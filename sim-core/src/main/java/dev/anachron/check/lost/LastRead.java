@@ -1,6 +1,7 @@
 package dev.anachron.check.lost;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
@@ -76,10 +77,8 @@ public final class LastRead {
     }
 
     private static List<Operation> latest(List<Operation> all, ToLongFunction<Operation> nanos) {
-        long last = all.stream().mapToLong(nanos).max().orElse(0);
-        return all.stream()
-                .filter(operation -> nanos.applyAsLong(operation) == last)
-                .toList();
+        long last = Lists.max(all, nanos).orElse(0);
+        return Lists.filter(all, operation -> nanos.applyAsLong(operation) == last);
     }
 
     private void index(Operation change) {
@@ -144,9 +143,7 @@ public final class LastRead {
                         read,
                         kind,
                         changes,
-                        overwrites.stream()
-                                .filter(overwrite -> !read.precedes(overwrite))
-                                .toList(),
+                        Lists.filter(overwrites, overwrite -> !read.precedes(overwrite)),
                         sparesUnseen));
     }
 
@@ -268,10 +265,7 @@ public final class LastRead {
 
     /** Of a counter's siblings the greatest counts, since the store goes on from that one. */
     static long sum(Operation read) {
-        return Value.siblings(read.value()).stream()
-                .mapToLong(Operations::number)
-                .max()
-                .orElse(0);
+        return Lists.max(Value.siblings(read.value()), Operations::number).orElse(0);
     }
 
     /** Each counter counts by its worst read, so that the order of the replicas does not matter; {@code NaN} if none was read. */

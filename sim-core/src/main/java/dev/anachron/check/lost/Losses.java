@@ -1,6 +1,7 @@
 package dev.anachron.check.lost;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
@@ -58,9 +59,7 @@ public final class Losses {
 
     private static List<LostWrite> find(Dossier run) {
         if (run.parts().size() > 1 && !IsolationChecker.judges(run.history())) {
-            return run.parts().stream()
-                    .flatMap(part -> part.answer(QUESTION).stream())
-                    .toList();
+            return Lists.flatMap(run.parts(), part -> part.answer(QUESTION));
         }
         List<LostWrite> all = new ArrayList<>(ProvenLosses.of(run));
         BitSet proven = new BitSet();
@@ -105,8 +104,7 @@ public final class Losses {
 
     /** The additions whose items no other change concerns, so that each item is missing if its addition is lost. */
     private static Stream<Operation> soleAdditions(History object) {
-        List<Operation> changes =
-                object.operations().stream().filter(Operation::mayChange).toList();
+        List<Operation> changes = Lists.filter(object.operations(), Operation::mayChange);
         Map<@Nullable Value, Integer> counts = new LinkedHashMap<>();
         changes.forEach(change -> counts.merge(Operations.item(change.command()), 1, Integer::sum));
         Optional<Operation> overwrite = changes.stream()

@@ -1,5 +1,6 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
@@ -21,10 +22,7 @@ public final class Delta extends AbstractMeasure {
 
     @Override
     public double measure(Dossier run) {
-        long most = Atomicity.of(run).stream()
-                .mapToLong(Atomicity::deltaNanos)
-                .max()
-                .orElse(-1);
+        long most = Lists.max(Atomicity.of(run), Atomicity::deltaNanos).orElse(-1);
         if (most < 0) {
             return Double.NaN;
         }

@@ -3,6 +3,7 @@ package dev.anachron.check.observed;
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -139,9 +140,7 @@ public final class ObservedLosses {
         }
         Operation first = reads.get(from).read();
         boolean isMarkedFinal = run.history().isFinal(first);
-        List<Operation> last = reads.subList(from, reads.size()).stream()
-                .map(ObservedRead::read)
-                .toList();
+        List<Operation> last = Lists.map(reads.subList(from, reads.size()), ObservedRead::read);
         if (!isMarkedFinal
                 && !last.stream()
                         .allMatch(
@@ -291,9 +290,9 @@ public final class ObservedLosses {
 
     /** Whether reads show that nothing is lost. */
     public boolean isComplete() {
-        List<ObservedObject> changed = ObservedObject.of(run).stream()
-                .filter(object -> object.acknowledged().findAny().isPresent())
-                .toList();
+        List<ObservedObject> changed = Lists.filter(
+                ObservedObject.of(run),
+                object -> object.acknowledged().findAny().isPresent());
         return run.clientsOnly()
                 ? changed.stream()
                         .anyMatch(object -> !(object.type() instanceof Register)

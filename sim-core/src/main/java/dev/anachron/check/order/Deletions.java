@@ -2,6 +2,7 @@ package dev.anachron.check.order;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
@@ -39,9 +40,7 @@ final class Deletions {
 
         OfObject indexed() {
             if (byEnd.size() < all.size()) {
-                byEnd = all.stream()
-                        .sorted(Comparator.comparingLong(Deletion::endedNanos))
-                        .toList();
+                byEnd = Lists.sorted(all, Comparator.comparingLong(Deletion::endedNanos));
                 newestEnded = newestSoFar(byEnd);
                 newest = newestSoFar(all);
                 firstCallNanos = new long[all.size()];

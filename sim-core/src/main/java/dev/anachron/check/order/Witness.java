@@ -1,6 +1,7 @@
 package dev.anachron.check.order;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
@@ -63,17 +64,15 @@ public final class Witness {
         for (int ground : grounds) {
             witness.named.add(ground);
         }
-        return witness.verdict(
-                paths.stream().map(witness::describe).collect(Collectors.joining("; "))
-                        + ": the answer lacks "
-                        + paths.stream()
-                                .map(path -> witness.brief(path.getFirst().from()))
-                                .collect(Collectors.joining(" or "))
-                        + ".");
+        return witness.verdict(Lists.join("; ", paths, witness::describe)
+                + ": the answer lacks "
+                + Lists.join(
+                        " or ", paths, path -> witness.brief(path.getFirst().from()))
+                + ".");
     }
 
     private Verdict cycle(List<PathStep> cycle) {
-        List<PathStep> reasoned = cycle.stream().filter(this::hasReason).toList();
+        List<PathStep> reasoned = Lists.filter(cycle, this::hasReason);
         cycle.forEach(this::name);
         reasoned.forEach(step -> edgesToJustify.add(step.edge()));
         String sentence = reasoned.size() == 1
@@ -89,9 +88,7 @@ public final class Witness {
     }
 
     private Verdict verdict(String sentence) {
-        return Verdict.invalid(
-                sentence,
-                named.stream().map(operation -> evidence(deps, operation)).toList());
+        return Verdict.invalid(sentence, Lists.map(named, operation -> evidence(deps, operation)));
     }
 
     /** Whether a read demands this step: its answer would be wrong if the step were reversed. */

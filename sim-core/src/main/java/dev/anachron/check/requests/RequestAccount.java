@@ -3,6 +3,7 @@ package dev.anachron.check.requests;
 import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
@@ -79,7 +80,7 @@ public record RequestAccount(
 
     /** Makes an account for each kind of operation that has a latency. */
     public static List<RequestAccount> of(Dossier run) {
-        return of(run, "").stream().filter(account -> account.sent.count() > 0).toList();
+        return Lists.filter(of(run, ""), account -> account.sent.count() > 0);
     }
 
     /** Makes an account for each kind that a client, group or region offered; the empty name means all. */
@@ -99,9 +100,7 @@ public record RequestAccount(
 
     /** Gives the account of the reads, which is empty if there were none. */
     public static Optional<RequestAccount> ofReads(Dossier run) {
-        return of(run).stream()
-                .filter(account -> account.kind == OperationKind.READ)
-                .findFirst();
+        return Lists.first(of(run), account -> account.kind == OperationKind.READ);
     }
 
     private static boolean hasOnlyReadsAndWrites(Dossier run) {
@@ -157,9 +156,8 @@ public record RequestAccount(
         List<Operation> overdue = overdue(unended, ended.answered(), samples.size(), run);
         abandoned.addAll(overdue);
         int pending = unended.size() - overdue.size();
-        Quantiles sent = ended.plus(overdue.stream()
-                .map(operation -> RequestWaits.sample(operation, run))
-                .toList());
+        Quantiles sent =
+                ended.plus(Lists.map(overdue, operation -> RequestWaits.sample(operation, run)));
 
         return new RequestAccount(
                 kind,
@@ -221,14 +219,12 @@ public record RequestAccount(
 
     /** Lists the requests that got not even a refusal. */
     public List<Operation> unanswered() {
-        return Stream.concat(timedOut.stream(), abandoned.stream()).toList();
+        return Lists.concat(timedOut, abandoned);
     }
 
     /** Lists the requests that were overdue when the run ended, and might have been answered later. */
     public List<Operation> unfinished() {
-        return abandoned.stream()
-                .filter(operation -> operation.returnedNanos() == SimTime.NEVER)
-                .toList();
+        return Lists.filter(abandoned, operation -> operation.returnedNanos() == SimTime.NEVER);
     }
 
     /** The words for what happened to the requests that did not succeed. */

@@ -1,5 +1,6 @@
 package dev.anachron.check.session;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.history.Operation;
@@ -40,9 +41,7 @@ final class NewestSources {
     /** A read that returned a newer change than this one; {@link Dependencies#NONE} for none. */
     int after(int change) {
         if (isInitialContents(deps, change)) {
-            return reads.values().stream()
-                    .filter(read -> isOlder(deps, change, deps.source(read)))
-                    .findFirst()
+            return Lists.first(reads.values(), read -> isOlder(deps, change, deps.source(read)))
                     .orElse(Dependencies.NONE);
         }
         Integer read = reads.get(writer(change));

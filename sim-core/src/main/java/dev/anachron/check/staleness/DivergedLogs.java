@@ -2,6 +2,7 @@ package dev.anachron.check.staleness;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
@@ -27,8 +28,8 @@ import java.util.function.Supplier;
  */
 final class DivergedLogs extends ObjectCommits {
     /** The versions with which clients were told that their writes were done. */
-    private static final Dossier.Question<Set<Version>> ACKNOWLEDGED = part -> new LinkedHashSet<>(
-            BindingWrites.of(part).stream().map(Operation::version).toList());
+    private static final Dossier.Question<Set<Version>> ACKNOWLEDGED =
+            part -> new LinkedHashSet<>(Lists.map(BindingWrites.of(part), Operation::version));
 
     private final NavigableSet<Long> restartsNanos = new TreeSet<>();
     private final List<Epoch> epochs = new ArrayList<>();
@@ -112,9 +113,8 @@ final class DivergedLogs extends ObjectCommits {
         byEpoch.forEach((number, ofEpoch) -> epochs.add(new Epoch(
                 number,
                 new Entries(ofEpoch),
-                new Entries(ofEpoch.stream()
-                        .filter(commit -> acknowledged.contains(commit.entry()))
-                        .toList()))));
+                new Entries(
+                        Lists.filter(ofEpoch, commit -> acknowledged.contains(commit.entry()))))));
     }
 
     /** Lists the missed changes by version. */
@@ -140,9 +140,7 @@ final class DivergedLogs extends ObjectCommits {
         }
         Missed all = Missed.together(parts);
         return new Missed(
-                () -> all.commits().get().stream()
-                        .sorted(Comparator.comparing(Commit::entry))
-                        .toList(),
+                () -> Lists.sorted(all.commits().get(), Comparator.comparing(Commit::entry)),
                 all.sinceNanos(),
                 all.count());
     }

@@ -1,5 +1,6 @@
 package dev.anachron.check.staleness;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 
 import java.util.List;
@@ -44,10 +45,6 @@ record Missed(Supplier<List<Commit>> commits, long sinceNanos, int count) {
             count += part.count;
         }
         return new Missed(
-                () -> parts.stream()
-                        .flatMap(part -> part.commits.get().stream())
-                        .toList(),
-                sinceNanos,
-                count);
+                () -> Lists.flatMap(parts, part -> part.commits.get()), sinceNanos, count);
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.check.staleness;
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.BinarySearch;
+import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.Operations;
 import dev.anachron.history.Operation;
@@ -44,7 +45,7 @@ final class MissedAdditions {
         Sums(Stream<Execution> some, ToLongFunction<Execution> moment) {
             this.moment = moment;
             additions = some.sorted(Comparator.comparingLong(moment)).toList();
-            commits = additions.stream().map(Execution::commit).toList();
+            commits = Lists.map(additions, Execution::commit);
             sums = new long[additions.size() + 1];
             for (int i = 0; i < additions.size(); i++) {
                 sums[i + 1] = sums[i] + delta(additions.get(i));
@@ -75,16 +76,11 @@ final class MissedAdditions {
 
         Direction(int sign, List<Execution> all) {
             this.sign = sign;
-            List<Execution> withSign = all.stream()
-                    .filter(execution -> sign * delta(execution) > 0)
-                    .toList();
+            List<Execution> withSign = Lists.filter(all, execution -> sign * delta(execution) > 0);
             committed = new Sums(
                     withSign.stream().filter(Execution::isCommitted), Execution::committedNanos);
             begun = new Sums(withSign.stream(), Execution::beganNanos);
-            largest = withSign.stream()
-                    .mapToLong(execution -> sign * delta(execution))
-                    .max()
-                    .orElse(1);
+            largest = Lists.max(withSign, execution -> sign * delta(execution)).orElse(1);
         }
 
         /** The sum of the additions that a read may show. */
@@ -114,8 +110,7 @@ final class MissedAdditions {
     }
 
     MissedAdditions(List<Execution> changes) {
-        List<Execution> all =
-                changes.stream().filter(execution -> delta(execution) != 0).toList();
+        List<Execution> all = Lists.filter(changes, execution -> delta(execution) != 0);
         increments = new Direction(1, all);
         decrements = new Direction(-1, all);
         committed =
@@ -169,6 +164,6 @@ final class MissedAdditions {
     }
 
     private static void addEachWith(long delta, SortedSet<Long> sums) {
-        sums.addAll(sums.stream().map(sum -> sum + delta).toList());
+        sums.addAll(Lists.map(sums, sum -> sum + delta));
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.check.words;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.SelectedMeasure;
 
 import java.util.LinkedHashMap;
@@ -131,9 +132,7 @@ public record MeasureWords(String noun, String singular, String clause) {
         if (exact != null) {
             return exact;
         }
-        var found = ALL.entrySet().stream()
-                .filter(entry -> whole.matches(entry.getKey()))
-                .findFirst()
+        var found = Lists.first(ALL.entrySet(), entry -> whole.matches(entry.getKey()))
                 .orElseThrow();
         UnaryOperator<String> filled =
                 words -> whole.replaceFirst(found.getKey(), words).replace('-', ' ');
@@ -174,9 +173,7 @@ public record MeasureWords(String noun, String singular, String clause) {
 
     /** The measure that counts the violations of a promise. */
     public static Optional<String> countOf(String promise) {
-        return ERRORS.keySet().stream()
-                .filter(candidate -> promiseOf(candidate).equals(promise))
-                .findFirst();
+        return Lists.first(ERRORS.keySet(), candidate -> promiseOf(candidate).equals(promise));
     }
 
     /** Whether the measure is the distance of a counter from the nearest sum that may be right. */

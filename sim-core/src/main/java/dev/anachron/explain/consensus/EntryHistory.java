@@ -1,5 +1,6 @@
 package dev.anachron.explain.consensus;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.invariant.Roles;
@@ -64,9 +65,7 @@ final class EntryHistory implements ClusterTimeline.Observer {
     /** The first leader without the entry in an epoch after its commit. */
     Optional<Noted> successor() {
         long epoch = commit == null ? entry.entry().epoch() : commit.epoch();
-        return electedWithout.stream()
-                .filter(noted -> NodeFacts.epoch(noted) > epoch)
-                .findFirst();
+        return Lists.first(electedWithout, noted -> NodeFacts.epoch(noted) > epoch);
     }
 
     @Override
@@ -143,8 +142,6 @@ final class EntryHistory implements ClusterTimeline.Observer {
     }
 
     List<NodeId> holders() {
-        return holders.keySet().stream()
-                .filter(node -> !startedWithout.contains(node))
-                .toList();
+        return Lists.filter(holders.keySet(), node -> !startedWithout.contains(node));
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.explain.consensus;
 
 import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.Claim;
@@ -45,12 +46,11 @@ public record ProposalSteps(NodeFacts facts) {
                 .filter(sent -> (sent.id() == id || sent.cause() == accepted.cause())
                         && new Contents(sent.message()).has(entry))
                 .toList();
-        Optional<Sent> sentByAcceptor =
-                withValue.stream().filter(sent -> sent.id() != id).findFirst();
+        Optional<Sent> sentByAcceptor = Lists.first(withValue, sent -> sent.id() != id);
         // A promise may have the value, too, but only a proposal goes to several nodes.
         return sentByAcceptor
                 .filter(sent -> proposingRole(sent, accepted).isPresent())
-                .or(() -> withValue.stream().filter(this::isBroadcast).findFirst())
+                .or(() -> Lists.first(withValue, this::isBroadcast))
                 .map(sent -> new Proposal(
                         sent,
                         proposingRole(sent, accepted)
@@ -96,9 +96,8 @@ public record ProposalSteps(NodeFacts facts) {
                 steps.add(proposed(proposal, accepted, round(replies(proposal), accepted)));
             });
         }
-        List<Noted> proposerRoles = roles.stream()
-                .filter(role -> proposers.size() == 2 && proposers.contains(role.node()))
-                .toList();
+        List<Noted> proposerRoles = Lists.filter(
+                roles, role -> proposers.size() == 2 && proposers.contains(role.node()));
         proposerRoles.stream()
                 .map(role -> sameBallot(proposerRoles.get(0), role))
                 .filter(same -> proposers.get(0).equals(proposers.get(1))
@@ -123,9 +122,8 @@ public record ProposalSteps(NodeFacts facts) {
      * @param kept the acceptances of the value that the ballot had to keep
      */
     List<Claim> ofHigherBallot(List<Noted> kept, Noted rival) {
-        List<Noted> lower = kept.stream()
-                .filter(noted -> BallotSteps.ballot(noted) < BallotSteps.ballot(rival))
-                .toList();
+        List<Noted> lower =
+                Lists.filter(kept, noted -> BallotSteps.ballot(noted) < BallotSteps.ballot(rival));
         return proposal(rival)
                 .map(proposal -> ofHigherBallot(lower, rival, proposal))
                 .orElse(List.of());
@@ -152,9 +150,7 @@ public record ProposalSteps(NodeFacts facts) {
             steps.addAll(ofPromises(promises, kept, ballot));
         }
         if (steps.isEmpty()) {
-            kept.stream()
-                    .filter(noted -> noted.node().equals(proposal.sent().from()))
-                    .findFirst()
+            Lists.first(kept, noted -> noted.node().equals(proposal.sent().from()))
                     .flatMap(accepted -> accepted.cause() > rival.cause()
                             ? Optional.of(brokePromise(
                                     accepted, ballot, proposal.sent().atNanos()))
@@ -169,12 +165,9 @@ public record ProposalSteps(NodeFacts facts) {
     private List<Claim> ofPromises(List<Replies.Reply> promises, List<Noted> kept, long ballot) {
         List<Claim> steps = new ArrayList<>();
         for (Replies.Reply reply : promises) {
-            List<Noted> ofSender = kept.stream()
-                    .filter(noted -> noted.node().equals(reply.from()))
-                    .toList();
-            Noted accepted = ofSender.stream()
-                    .filter(noted -> noted.cause() < reply.sent().cause())
-                    .reduce((_, later) -> later)
+            List<Noted> ofSender = Lists.filter(kept, noted -> noted.node().equals(reply.from()));
+            Noted accepted = Lists.last(
+                            ofSender, noted -> noted.cause() < reply.sent().cause())
                     .orElse(null);
             Delivered message = reply.message();
             if (accepted != null && new Contents(message.message()).has(Contents.entry(accepted))) {

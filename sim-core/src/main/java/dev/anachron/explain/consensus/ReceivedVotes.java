@@ -1,5 +1,6 @@
 package dev.anachron.explain.consensus;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
@@ -34,9 +35,7 @@ final class ReceivedVotes {
         trace.events().stream()
                 .takeWhile(event -> event.atNanos() <= election.atNanos())
                 .forEach(this::take);
-        return castVotes.stream()
-                .filter(vote -> heardVoters.contains(vote.node()))
-                .toList();
+        return Lists.filter(castVotes, vote -> heardVoters.contains(vote.node()));
     }
 
     private void take(TraceEvent event) {

@@ -1,6 +1,7 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -68,10 +69,7 @@ final class ChangePaths {
 
     /** When the first node had the change; {@code otherwiseNanos} if none did. */
     long madeNanos(long otherwiseNanos) {
-        return copies.gains.values().stream()
-                .mapToLong(Noted::atNanos)
-                .min()
-                .orElse(otherwiseNanos);
+        return Lists.min(copies.gains.values(), Noted::atNanos).orElse(otherwiseNanos);
     }
 
     /** Tells who led when the change was made, who made it, and when its client was told. */
@@ -86,9 +84,7 @@ final class ChangePaths {
         if (leaders.stream().map(Noted::node).distinct().count() > 1) {
             FactStory.tellRivals(leaders, story);
         } else {
-            leaders.stream()
-                    .filter(noted -> made == null || noted.atNanos() <= made.atNanos())
-                    .reduce((_, later) -> later)
+            Lists.last(leaders, noted -> made == null || noted.atNanos() <= made.atNanos())
                     .ifPresent(story::state);
         }
         if (made != null) {
@@ -134,9 +130,8 @@ final class ChangePaths {
         Copies copiesThen = new Copies(
                 change, story.part, Math.min(atNanos, story.trace().events().endNanos()));
         List<NodeId> holders = copiesThen.holders();
-        List<NodeId> lacking = story.part.shard().nodes().stream()
-                .filter(node -> !holders.contains(node))
-                .toList();
+        List<NodeId> lacking =
+                Lists.filter(story.part.shard().nodes(), node -> !holders.contains(node));
         if (copiesThen.presence() instanceof VersionPresence versions) {
             tellVersions(copiesThen, versions, atNanos);
             return lacking;

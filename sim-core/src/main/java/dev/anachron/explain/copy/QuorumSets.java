@@ -2,6 +2,7 @@ package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -39,10 +40,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
 
     /** The steps that show why a read was fresh: its quorum overlapped that of the write. Prefers the first read since the last fault began. */
     public static List<Claim> overlap(Dossier run) {
-        long faultNanos = run.timeline().faults().stream()
-                .mapToLong(Span::fromNanos)
-                .max()
-                .orElse(0);
+        long faultNanos = Lists.max(run.timeline().faults(), Span::fromNanos).orElse(0);
         Operation read = run.history()
                 .reads()
                 .filter(operation -> run.history().circumstances().leaderless()
@@ -75,9 +73,8 @@ public record QuorumSets(StoryBuilder story, Change change) {
     public static List<NodeId> of(Operation operation, Dossier run) {
         StoryBuilder story = new StoryBuilder(run.part(operation));
         if (operation.isRead()) {
-            return Exchange.of(operation, story.trace()).heard().stream()
-                    .map(Fact.Served.Heard::replica)
-                    .toList();
+            return Lists.map(
+                    Exchange.of(operation, story.trace()).heard(), Fact.Served.Heard::replica);
         }
         Change change = Change.of(operation);
         Noted made = new VersionPresence(change, story.part).made();
@@ -134,7 +131,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
                 write,
                 made.node(),
                 List.copyOf(replicas),
-                hinted.stream().filter(replicas::contains).toList(),
+                Lists.filter(hinted, replicas::contains),
                 otherVersions(copies, acknowledged.atNanos(), replicas)));
         return true;
     }

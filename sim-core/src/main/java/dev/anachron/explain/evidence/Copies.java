@@ -1,5 +1,6 @@
 package dev.anachron.explain.evidence;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
@@ -156,9 +157,7 @@ public final class Copies implements ClusterTimeline.Observer {
 
     /** The holders that have the change itself, not only a write that overwrote it. */
     public List<NodeId> keepers() {
-        return holders.stream()
-                .filter(node -> isKeeper(Objects.requireNonNull(states.get(node))))
-                .toList();
+        return Lists.filter(holders, node -> isKeeper(Objects.requireNonNull(states.get(node))));
     }
 
     private boolean isKeeper(ReplicaState holder) {

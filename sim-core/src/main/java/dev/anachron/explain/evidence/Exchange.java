@@ -1,5 +1,6 @@
 package dev.anachron.explain.evidence;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.VersionVector;
 import dev.anachron.history.Operation;
@@ -65,15 +66,11 @@ public record Exchange(
         long sentNanos = accounts.size() == 1
                 ? accounts.getFirst().atNanos()
                 : answeredNanos(operation, completed, trace);
-        Noted served = accounts.stream()
-                .filter(account -> account.atNanos() <= sentNanos)
-                .reduce((_, later) -> later)
-                .orElse(null);
+        Noted served =
+                Lists.last(accounts, account -> account.atNanos() <= sentNanos).orElse(null);
         long answeredNanos = served == null ? sentNanos : served.atNanos();
-        Sent asked = requests.stream()
-                .filter(sent -> sent.atNanos() <= answeredNanos)
-                .reduce((_, later) -> later)
-                .orElse(null);
+        Sent asked =
+                Lists.last(requests, sent -> sent.atNanos() <= answeredNanos).orElse(null);
         return new Exchange(asked, served, answeredNanos, completed);
     }
 

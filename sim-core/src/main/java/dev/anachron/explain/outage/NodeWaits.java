@@ -1,6 +1,7 @@
 package dev.anachron.explain.outage;
 
 import dev.anachron.base.Interval;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.RollCall;
 import dev.anachron.explain.RollCall.Peer;
@@ -71,9 +72,7 @@ record NodeWaits(StoryBuilder story) {
                 .toList();
         // Of a node's shorter waits, only those matter in which something went wrong.
         Set<NodeId> callers = new TreeSet<>();
-        return calls.stream()
-                .filter(call -> callers.add(call.caller()) || call.hasObstacle())
-                .toList();
+        return Lists.filter(calls, call -> callers.add(call.caller()) || call.hasObstacle());
     }
 
     /** If two nodes wait for each other and refuse for different reasons, the roll call of the other node, so that the story tells both sides. */
@@ -92,9 +91,8 @@ record NodeWaits(StoryBuilder story) {
 
     /** The refusal in a round that got too few answers, unless there were several. */
     private static Optional<Peer> onlyRefusal(RollCall call) {
-        List<Peer> refusals = call.peers().stream()
-                .filter(peer -> peer.fate() == ReplyStatus.REFUSED)
-                .toList();
+        List<Peer> refusals =
+                Lists.filter(call.peers(), peer -> peer.fate() == ReplyStatus.REFUSED);
         return call.tooFew() && refusals.size() == 1
                 ? Optional.of(refusals.getFirst())
                 : Optional.empty();
@@ -162,7 +160,7 @@ record NodeWaits(StoryBuilder story) {
             // The messages may have been replies, which need no answer.
             peers = List.of();
         }
-        long obstacles = peers.stream().filter(Peer::isObstacle).count();
+        long obstacles = Lists.count(peers, Peer::isObstacle);
         long possibleAnswers = earlier.size()
                 + peers.size()
                 - obstacles
@@ -183,7 +181,7 @@ record NodeWaits(StoryBuilder story) {
                 time.toNanos(),
                 reason.node(),
                 reason.why(),
-                Stream.concat(peers.stream(), earlier.stream()).toList(),
+                Lists.concat(peers, earlier),
                 tooFew));
     }
 

@@ -1,6 +1,7 @@
 package dev.anachron.explain.outage;
 
 import dev.anachron.base.Interval;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.RollCall;
 import dev.anachron.explain.RollCall.Peer;
@@ -323,10 +324,7 @@ final class RollCalls {
         List<Peer> peers = new RollCalls(story, leader, time, sent -> unasked.remove(sent.to()))
                 .peers(_ -> false);
         return new RollCall(
-                peers.stream()
-                        .mapToLong(peer -> peer.message().atNanos())
-                        .min()
-                        .orElse(time.fromNanos()),
+                Lists.min(peers, peer -> peer.message().atNanos()).orElse(time.fromNanos()),
                 time.toNanos(),
                 leader,
                 "",

@@ -1,5 +1,6 @@
 package dev.anachron.explain.story;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.OralMessage;
 import dev.anachron.explain.Claim;
@@ -97,8 +98,7 @@ final class GeneralsStory {
         }
         Set<NodeId> toldTraitors = new TreeSet<>();
         for (Delivered heard : delivered) {
-            List<NodeId> path = Stream.concat(path(heard.message()).stream(), Stream.of(heard.to()))
-                    .toList();
+            List<NodeId> path = Lists.concat(path(heard.message()), List.of(heard.to()));
             long doneNanos = decidedNanos.getOrDefault(heard.to(), untilNanos);
             if (path.size() <= maxPathLength && heard.atNanos() < Math.min(untilNanos, doneNanos)) {
                 GeneralsClaim.Passed passed = passed(heard.atNanos(), path, heard);
@@ -111,8 +111,7 @@ final class GeneralsStory {
 
     private GeneralsClaim.Passed passed(
             long atNanos, List<NodeId> path, @Nullable Delivered heard) {
-        List<Sent> orders =
-                sent.stream().filter(sent -> path(sent.message()).equals(path)).toList();
+        List<Sent> orders = Lists.filter(sent, sent -> path(sent.message()).equals(path));
         List<NodeId> omitted =
                 allBut(Stream.concat(path.stream(), orders.stream().map(Sent::to)));
         return new GeneralsClaim.Passed(atNanos, path.getLast(), instance, heard, orders, omitted);
@@ -128,9 +127,8 @@ final class GeneralsStory {
                 deeper |= letter.number() < decision.cause();
             }
         }
-        List<Delivered> reports = bySender.values().stream()
-                .filter(delivered -> delivered.number() < decision.cause())
-                .toList();
+        List<Delivered> reports =
+                Lists.filter(bySender.values(), delivered -> delivered.number() < decision.cause());
         List<NodeId> silent = allBut(
                 Stream.concat(Stream.of(decision.node()), reports.stream().map(Delivered::from)));
         return new GeneralsClaim.Decided(
@@ -144,9 +142,7 @@ final class GeneralsStory {
 
     private List<NodeId> allBut(Stream<NodeId> generals) {
         List<NodeId> excluded = generals.toList();
-        return story.part.shard().nodes().stream()
-                .filter(node -> !excluded.contains(node))
-                .toList();
+        return Lists.filter(story.part.shard().nodes(), node -> !excluded.contains(node));
     }
 
     private static List<NodeId> path(Message order) {

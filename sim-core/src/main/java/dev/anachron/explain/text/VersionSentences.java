@@ -2,6 +2,7 @@ package dev.anachron.explain.text;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -29,9 +30,7 @@ record VersionSentences(Notation say) {
             case ReplicationClaim.Confirmed confirmed -> confirmed(confirmed);
             case ReplicationClaim.Overlap overlap -> {
                 List<NodeId> read = HeldVersion.nodes(overlap.read().replicas());
-                List<NodeId> both = read.stream()
-                        .filter(overlap.write().replicas()::contains)
-                        .toList();
+                List<NodeId> both = Lists.filter(read, overlap.write().replicas()::contains);
                 yield "The write quorum (" + say.names(overlap.write().replicas())
                         + ") and the read quorum (" + say.names(read)
                         + (both.isEmpty()

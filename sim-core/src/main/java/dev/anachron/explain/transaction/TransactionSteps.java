@@ -1,5 +1,6 @@
 package dev.anachron.explain.transaction;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
@@ -119,9 +120,7 @@ final class TransactionSteps {
     /** The story; empty if no step was told. */
     List<Claim> end() {
         for (List<JournalEntry> more : offers) {
-            long untold = more.stream()
-                    .filter(entry -> !selected.containsKey(entry.index()))
-                    .count();
+            long untold = Lists.count(more, entry -> !selected.containsKey(entry.index()));
             if (selected.size() + untold <= STEPS_AT_MOST) {
                 more.forEach(this::tell);
             }
@@ -129,17 +128,14 @@ final class TransactionSteps {
         if (selected.isEmpty()) {
             return List.of();
         }
-        List<TransactionStepClaim> steps =
-                selected.values().stream().map(this::took).toList();
+        List<TransactionStepClaim> steps = Lists.map(selected.values(), this::took);
         retried.forEach(this::addRetry);
         steps.forEach(story::add);
         if (!run.timeline().faults().isEmpty()) {
             followMessages(steps);
         }
-        long sinceNanos = steps.stream()
-                .mapToLong(step -> step.operation().invokedNanos())
-                .min()
-                .orElseThrow();
+        long sinceNanos =
+                Lists.min(steps, step -> step.operation().invokedNanos()).orElseThrow();
         List<Claim> all =
                 new ArrayList<>(story.end(sinceNanos, story.latestNanos(untilNanos), null));
         all.sort(Comparator.comparingLong(Claim::atNanos)

@@ -1,5 +1,6 @@
 package dev.anachron.fault.byzantine;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.World;
@@ -18,9 +19,7 @@ import java.util.stream.Stream;
 record Plot(List<NodeId> traitors, List<NodeId> receivers, World world) {
     /** The receivers that are not traitors themselves. */
     List<NodeId> strangers() {
-        return receivers.stream()
-                .filter(receiver -> !traitors.contains(receiver))
-                .toList();
+        return Lists.filter(receivers, receiver -> !traitors.contains(receiver));
     }
 
     /** This share of the loyal nodes and of the clients, at least one of each. */
@@ -28,12 +27,8 @@ record Plot(List<NodeId> traitors, List<NodeId> receivers, World world) {
         List<NodeId> nodes = world.nodes();
         List<NodeId> strangers = strangers();
         return Stream.concat(
-                        drawShare(strangers.stream().filter(nodes::contains).toList(), share),
-                        drawShare(
-                                strangers.stream()
-                                        .filter(party -> !nodes.contains(party))
-                                        .toList(),
-                                share))
+                        drawShare(Lists.filter(strangers, nodes::contains), share),
+                        drawShare(Lists.filter(strangers, party -> !nodes.contains(party)), share))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
 import dev.anachron.base.Described;
 import dev.anachron.base.Interval;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -84,17 +85,13 @@ public record Decisive(long atNanos, String words) {
     public static List<StatesAtMoment> states(Judged judged) {
         return new SharedData<>(
                         Decisive.class,
-                        () -> states(
-                                judged,
-                                of(judged).stream().map(Decisive::atNanos).toList()))
+                        () -> states(judged, Lists.map(of(judged), Decisive::atNanos)))
                 .in(judged);
     }
 
     /** The states at these moments. The end of the run is read, too, so that an object that appears later has an empty cell. */
     public static List<StatesAtMoment> states(Judged judged, List<Long> momentsNanos) {
-        List<Long> times = Stream.concat(
-                        momentsNanos.stream(), Stream.of(judged.run().simulatedNanos()))
-                .toList();
+        List<Long> times = Lists.concat(momentsNanos, List.of(judged.simulatedNanos()));
         // Recorded states have gaps. For a moment in a gap, use only the facts of the trace.
         Run run = judged.run();
         boolean watched =
@@ -115,7 +112,7 @@ public record Decisive(long atNanos, String words) {
     /** The operation or the fact, without the number of its request. */
     private static String brief(Judged judged, Finding finding, Evidence evidence) {
         if (evidence.operation() >= 0) {
-            Operation operation = judged.run().history().operation(evidence.operation());
+            Operation operation = judged.history().operation(evidence.operation());
             boolean lost = judged.proof(finding).violation() instanceof Violation.LostWrite;
             if (operation.command() instanceof Command.Transaction) {
                 return operation.client().owner() + "'s transaction"
@@ -141,8 +138,7 @@ public record Decisive(long atNanos, String words) {
     private static Optional<Fact.Append> entry(Judged judged, Version version) {
         return version.equals(Version.NONE)
                 ? Optional.empty()
-                : judged.run()
-                        .trace()
+                : judged.trace()
                         .of(Noted.class)
                         .map(Noted::fact)
                         .filter(fact -> fact instanceof Fact.Append append
@@ -158,7 +154,7 @@ public record Decisive(long atNanos, String words) {
     }
 
     private static List<Decisive> withoutViolation(Judged judged) {
-        long end = judged.run().simulatedNanos();
+        long end = judged.simulatedNanos();
         return firstEffectiveFault(judged, end)
                 .map(fault -> Stream.concat(
                                 beforeFirstFault(judged, end).stream(),
@@ -179,9 +175,8 @@ public record Decisive(long atNanos, String words) {
     }
 
     private static Optional<FaultReport> firstEffectiveFault(Judged judged, long untilNanos) {
-        return judged.run().faults().stream()
-                .filter(fault -> fault.hadEffect() && fault.atNanos() < untilNanos)
-                .findFirst();
+        return Lists.first(
+                judged.run().faults(), fault -> fault.hadEffect() && fault.atNanos() < untilNanos);
     }
 
     /** {@code 2.211s: c1 read x → 8102} */

@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.base.Lists;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.TextStyle;
 
@@ -43,9 +44,7 @@ record LogTable(
 
         /** The fullest text that fits a width, or else the shortest. */
         String fitting(TextStyle look, double width) {
-            return texts.stream()
-                    .filter(text -> look.width(text) + 1 <= width)
-                    .findFirst()
+            return Lists.first(texts, text -> look.width(text) + 1 <= width)
                     .orElse(texts.getLast());
         }
     }

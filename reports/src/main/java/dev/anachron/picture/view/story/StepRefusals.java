@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.base.Lists;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Replies;
@@ -50,9 +51,7 @@ record StepRefusals(Dossier run) {
                         && atNanos <= sent.atNanos()
                         && sent.atNanos() <= step.returnedNanos())
                 .findFirst()
-                .or(() -> replies.stream()
-                        .filter(sent -> sent.atNanos() <= atNanos)
-                        .reduce((_, later) -> later))
+                .or(() -> Lists.last(replies, sent -> sent.atNanos() <= atNanos))
                 .filter(sent -> sent.message() instanceof Response.Redirect redirect
                         && redirect.leader() == null)
                 .isEmpty();

@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.summary;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Lists;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
@@ -43,9 +44,8 @@ record KeyEvents(
 
     static KeyEvents of(
             FilmRecords records, Trace trace, PictureSubject subject, List<Claim> story) {
-        List<Claim> claims = story.stream()
-                .filter(claim -> !subject.isTypical() && !claim.isBesideStory())
-                .toList();
+        List<Claim> claims =
+                Lists.filter(story, claim -> !subject.isTypical() && !claim.isBesideStory());
         Set<DrawnOperation> calls = new LinkedHashSet<>(records.calls(subject));
         claims.stream()
                 .flatMap(claim -> operations(records, claim))
@@ -69,9 +69,8 @@ record KeyEvents(
         MessageCauses messages = new MessageCauses(records, trace, untilNanos + Moment.LONG_NANOS);
         facts.forEach(fact -> messages.operation(fact).ifPresent(named::add));
         calls.addAll(named);
-        List<DrawnOperation> inOrder = calls.stream()
-                .sorted(Comparator.comparingLong(DrawnOperation::invokedNanos))
-                .toList();
+        List<DrawnOperation> inOrder =
+                Lists.sorted(calls, Comparator.comparingLong(DrawnOperation::invokedNanos));
         KeyEvents all = new KeyEvents(records, subject, claims, inOrder, messages);
         boolean fits = calls.size() <= Panels.AT_MOST
                 || (calls.size() <= MAX_OPERATIONS_TO_TRY && Panels.fit(all));
@@ -87,7 +86,7 @@ record KeyEvents(
                         .reversed())
                 .limit(Math.max(Panels.AT_MOST, Math.min(named.size(), FEW_OPERATIONS)))
                 .toList();
-        return calls.stream().filter(kept::contains).toList();
+        return Lists.filter(calls, kept::contains);
     }
 
     private static Stream<Operation> operations(FilmRecords records, Claim claim) {
@@ -163,7 +162,7 @@ record KeyEvents(
     }
 
     private Optional<DrawnOperation> call(int id) {
-        return calls.stream().filter(call -> call.id() == id).findFirst();
+        return Lists.first(calls, call -> call.id() == id);
     }
 
     /** The item of a deletion that had no effect. */
@@ -186,9 +185,7 @@ record KeyEvents(
 
     /** The object of the story; empty for none. */
     String key() {
-        return wrong().or(() -> calls.stream()
-                        .filter(operation -> !operation.key().isEmpty())
-                        .findFirst())
+        return wrong().or(() -> Lists.first(calls, operation -> !operation.key().isEmpty()))
                 .map(DrawnOperation::key)
                 .orElse("");
     }

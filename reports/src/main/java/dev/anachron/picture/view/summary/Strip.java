@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.summary;
 
 import dev.anachron.base.Interval;
+import dev.anachron.base.Lists;
 import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
@@ -107,9 +108,8 @@ final class Strip {
                 ? window
                 : WHOLE_RUN;
         String key = counted.equals(WHOLE_RUN) ? "each tick is an answer" : "only measured answers";
-        ruler.drawFaults(records.faults().stream()
-                .sorted(Comparator.comparing(fault -> !isInStory.test(fault)))
-                .toList());
+        ruler.drawFaults(Lists.sorted(
+                records.faults(), Comparator.comparing(fault -> !isInStory.test(fault))));
         drawAnswers(bottom(), counted);
         ruler.drawAxis(bottom() + 14);
         if (right > 500) {
@@ -129,11 +129,10 @@ final class Strip {
         List<DrawnOperation> ofClients = records.allOf(Set.copyOf(clients)).stream()
                 .filter(operation -> counted.contains(Math.max(0, operation.invokedNanos())))
                 .toList();
-        List<DrawnOperation> good = ofClients.stream()
-                .filter(operation -> operation.ok() && !isWrong(operation))
-                .toList();
+        List<DrawnOperation> good =
+                Lists.filter(ofClients, operation -> operation.ok() && !isWrong(operation));
         ruler.drawMarks(Styles.ANSWERS, good, bottom - ANSWERS_HEIGHT / 4);
-        List<DrawnOperation> wrong = ofClients.stream().filter(this::isWrong).toList();
+        List<DrawnOperation> wrong = Lists.filter(ofClients, this::isWrong);
         ruler.drawMarks(Styles.WRONG, wrong, bottom - ANSWERS_HEIGHT / 2);
         return wrong;
     }
@@ -168,7 +167,7 @@ final class Strip {
         String extent = subject.extent();
         // The operation of the story is marked even if it is not stale.
         int count = subject.kind() == PictureSubject.Kind.OLD
-                ? (int) wrong.stream().filter(records::isStale).count()
+                ? (int) Lists.count(wrong, records::isStale)
                 : wrong.size();
         if (count > 0 || !extent.isEmpty()) {
             String text = extent.isEmpty() ? subject.kind().count(count, adds) : extent;

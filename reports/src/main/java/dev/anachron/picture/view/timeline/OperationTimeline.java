@@ -82,7 +82,7 @@ public final class OperationTimeline {
      * @param focus the part in a frame; null for none
      */
     public static Drawing overview(Judged judged, Highlights highlights, @Nullable TimeSpan focus) {
-        TimeSpan all = new TimeSpan(0, Math.max(1, judged.run().simulatedNanos()));
+        TimeSpan all = new TimeSpan(0, Math.max(1, judged.simulatedNanos()));
         return new OperationTimeline(judged, all, highlights).draw(false, focus);
     }
 

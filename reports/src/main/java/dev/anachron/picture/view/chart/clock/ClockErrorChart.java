@@ -55,7 +55,7 @@ public final class ClockErrorChart extends Chart {
 
     @Override
     public boolean applies(Judged judged) {
-        return judged.run().trace().of(ClockChanged.class).findAny().isPresent();
+        return judged.trace().of(ClockChanged.class).findAny().isPresent();
     }
 
     @Override

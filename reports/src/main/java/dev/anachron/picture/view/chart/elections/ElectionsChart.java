@@ -64,7 +64,7 @@ public final class ElectionsChart extends Chart {
         List<Series.Point> won = votes.won().stream()
                 .map(span -> named ? point(span).noted(span.node().name()) : point(span))
                 .toList();
-        String era = Roles.era(judged.run().trace());
+        String era = Roles.era(judged.trace());
         return OverTime.figure(
                 judged.run(),
                 heading(judged, votes),
@@ -91,7 +91,7 @@ public final class ElectionsChart extends Chart {
                 ? "no node stood for election"
                 : Counts.of(votes.stood().size(), "candidacy", "candidacies") + ", "
                         + Counts.of(votes.won().size(), "election", "elections") + " won; the last "
-                        + Roles.era(judged.run().trace()) + " was "
+                        + Roles.era(judged.trace()) + " was "
                         + Digits.plain(highest(votes), 0);
         return summaryHeading(
                 judged, "Candidacies and elections won over time, by term", words, nothing);

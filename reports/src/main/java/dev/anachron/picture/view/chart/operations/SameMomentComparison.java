@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.operations;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Draws the operations around a violation, and those of the same clients at the same time in the other variants, on one time axis. */
@@ -54,7 +54,7 @@ public final class SameMomentComparison extends Comparison {
      */
     private record Breach(Judged judged, List<Operation> proof, long fromNanos, long atNanos) {
         long toNanos() {
-            long end = judged.run().simulatedNanos();
+            long end = judged.simulatedNanos();
             return Math.min(end, atNanos + (atNanos - fromNanos) / 3);
         }
 
@@ -89,9 +89,7 @@ public final class SameMomentComparison extends Comparison {
                             .thenComparingLong(
                                     operation -> Math.abs(operation.invokedNanos() - atNanos)))
                     .toList();
-            return Overlaps.apart(seen).stream()
-                    .sorted(Comparator.comparingInt(Operation::id))
-                    .toList();
+            return Lists.sorted(Overlaps.apart(seen), Comparator.comparingInt(Operation::id));
         }
 
         List<NodeId> clients() {
@@ -128,9 +126,7 @@ public final class SameMomentComparison extends Comparison {
                         new Breach(judged, proof, Math.max(0, at - SimTime.millis(before)), at))
                 .filter(breach -> breach.operations(history) <= OPERATIONS_AT_MOST)
                 .toList();
-        return fitting.stream()
-                .filter(Breach::hasRoomForTexts)
-                .findFirst()
+        return Lists.first(fitting, Breach::hasRoomForTexts)
                 .or(() -> fitting.stream().findFirst());
     }
 
@@ -199,8 +195,7 @@ public final class SameMomentComparison extends Comparison {
     }
 
     private static String alt(Breach breach, List<Judged> variants) {
-        String clients =
-                breach.clients().stream().map(NodeId::name).collect(Collectors.joining(" and "));
+        String clients = Lists.join(" and ", breach.clients(), NodeId::name);
         return "Operations of " + clients + " in " + variants.size()
                 + " variants, from " + SimTime.text(breach.fromNanos()) + " to "
                 + SimTime.text(breach.toNanos()) + "; "

@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.chart.staleness;
 
 import dev.anachron.base.Digits;
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.LostItems;
 import dev.anachron.check.measure.ReturnedItems;
@@ -141,7 +142,7 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
     private String counts(List<String> groupNames) {
         List<ReadStaleness> reads = reads(groupNames);
         StaleShare share = StaleShare.of(judged, reads);
-        long back = reads.stream().filter(backwards()).count();
+        long back = Lists.count(reads, backwards());
         return reads.isEmpty()
                 ? "no reads to measure"
                 : share.share() + " stale"
@@ -162,9 +163,7 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
     }
 
     private List<ReadStaleness> reads(List<String> groupNames) {
-        return groupNames.stream()
-                .flatMap(name -> Staleness.measured(judged.dossier(), name).stream())
-                .toList();
+        return Lists.flatMap(groupNames, name -> Staleness.measured(judged.dossier(), name));
     }
 
     private Predicate<ReadStaleness> backwards() {

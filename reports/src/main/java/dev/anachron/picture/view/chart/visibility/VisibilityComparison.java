@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.visibility;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.FreshAfter;
 import dev.anachron.check.measure.FreshReads;
@@ -115,9 +116,8 @@ public final class VisibilityComparison extends Comparison {
 
     @Override
     public Optional<Figure> draw(Report report) {
-        List<Judged> probed = report.variants().stream()
-                .filter(judged -> !judged.run().trace().visibility().isEmpty())
-                .toList();
+        List<Judged> probed = Lists.filter(
+                report.variants(), judged -> !judged.run().trace().visibility().isEmpty());
         if (probed.isEmpty()) {
             return Optional.empty();
         }
@@ -126,7 +126,7 @@ public final class VisibilityComparison extends Comparison {
             String ownSettings = settings(SetUpLine.of(judged, probed).own().values().stream());
             String label = judged.variant().name()
                     + (ownSettings.isEmpty() ? "" : " (" + ownSettings + ")");
-            int number = (int) curves.stream().filter(Curve::stale).count();
+            int number = (int) Lists.count(curves, Curve::stale);
             curves.add(new Curve(report.variants().size() > 1 ? label : "", number, judged));
         }
         double last =
@@ -134,9 +134,8 @@ public final class VisibilityComparison extends Comparison {
         double end = last > 0 ? last : 1;
         List<Series> series = new ArrayList<>();
         curves.forEach(curve -> series.add(line(curve, curve.key(curves.size()), end)));
-        List<Curve> published = curves.stream()
-                .filter(curve -> curve.stale() && !curve.diamonds().isEmpty())
-                .toList();
+        List<Curve> published =
+                Lists.filter(curves, curve -> curve.stale() && !curve.diamonds().isEmpty());
         published.forEach(curve ->
                 series.add(new Series.Points("", curve.role(), Shape.DIAMOND, curve.diamonds())));
         if (!published.isEmpty()) {
@@ -169,8 +168,7 @@ public final class VisibilityComparison extends Comparison {
         String shared = settings(probed.getFirst().variant().values().stream()
                 .filter(value -> value.rank() == Rank.QUORUM || value.rank() == Rank.BACKGROUND)
                 .filter(value -> !differing.contains(value)));
-        List<String> keys =
-                curves.stream().map(curve -> curve.key(curves.size())).toList();
+        List<String> keys = Lists.map(curves, curve -> curve.key(curves.size()));
         return new Figure.Heading(
                 title(),
                 shared,
