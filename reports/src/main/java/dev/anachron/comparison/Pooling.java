@@ -57,14 +57,17 @@ public enum Pooling {
 
     /** The clients of each row. */
     public Map<String, List<ClientPlan>> members(Setup setup) {
+        return Grouping.by(setup.clients().stream(), rowOf(setup));
+    }
+
+    private Function<ClientPlan, String> rowOf(Setup setup) {
         Map<NodeId, String> groups = this == GROUPS ? countedClients(setup) : Map.of();
-        Function<ClientPlan, String> row = client -> switch (this) {
+        return client -> switch (this) {
             case ALL -> "";
             case GROUPS -> groups.getOrDefault(client.settings().id(), name(client));
             case REGIONS -> client.region();
             case NONE -> name(client);
         };
-        return Grouping.by(setup.clients().stream(), row);
     }
 
     private boolean showsAllInFewRows(Setup setup) {
@@ -133,24 +136,18 @@ public enum Pooling {
     /** Whether each row is on one side of a fault, or is a single group made by {@code count}, which may span sides. */
     private static boolean keepsGroupsApart(
             Collection<List<ClientPlan>> rows, Set<String> side, Setup setup) {
-        Map<NodeId, String> groups = countedClients(setup);
+        Function<ClientPlan, String> group = GROUPS.rowOf(setup);
         return rows.stream()
-                .allMatch(row -> isOnOneSide(row, side)
-                        || row.stream()
-                                        .map(client -> groups.getOrDefault(
-                                                client.settings().id(), name(client)))
-                                        .distinct()
-                                        .count()
-                                == 1);
+                .allMatch(row -> isOnOneSide(row, side) || areEqual(row.stream().map(group)));
     }
 
     /** Whether the side has all of these clients or none. */
     private static boolean isOnOneSide(List<ClientPlan> clients, Set<String> side) {
-        return clients.stream()
-                        .map(client -> side.contains(name(client)))
-                        .distinct()
-                        .count()
-                == 1;
+        return areEqual(clients.stream().map(client -> side.contains(name(client))));
+    }
+
+    private static boolean areEqual(Stream<?> values) {
+        return values.distinct().count() <= 1;
     }
 
     /** Whether all readers have the same traits, and all writers. Readers and writers are not compared, since they share no column. */
@@ -159,12 +156,9 @@ public enum Pooling {
             Setup setup,
             BiFunction<ClientPlan, Boolean, List<?>> traits) {
         return Stream.of(true, false)
-                .allMatch(reads -> clients.stream()
-                                .filter(client -> sends(client, reads, setup))
-                                .map(client -> traits.apply(client, reads))
-                                .distinct()
-                                .count()
-                        <= 1);
+                .allMatch(reads -> areEqual(clients.stream()
+                        .filter(client -> sends(client, reads, setup))
+                        .map(client -> traits.apply(client, reads))));
     }
 
     private static boolean sends(ClientPlan client, boolean reads, Setup setup) {

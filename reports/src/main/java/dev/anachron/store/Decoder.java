@@ -129,10 +129,6 @@ final class Decoder {
         return sent;
     }
 
-    private Sent message(long id) {
-        return new Sent(nowNanos, id, in.party(), in.party(), content());
-    }
-
     private Message content() {
         return in.oneByte() == Layout.OF_CLIENT
                 ? ClientMessages.read(this)
@@ -142,7 +138,7 @@ final class Decoder {
     private Sent arriving(int head) {
         long id = lastSent - in.signed();
         return (head & KNOWN) == 0
-                ? message(id)
+                ? new Sent(nowNanos, id, in.party(), in.party(), content())
                 : Objects.requireNonNull(recent.sent[Recent.slot(id)]);
     }
 
@@ -177,13 +173,14 @@ final class Decoder {
     private TraceEvent invoked() {
         int operation = (int) in.signed();
         NodeId client = in.party();
-        return new TraceEvent.Invoked(nowNanos, operation, client, asked(operation), cause());
+        Command command = known(recent.asked, operation);
+        return new TraceEvent.Invoked(nowNanos, operation, client, command, cause());
     }
 
     private TraceEvent completed() {
         int operation = (int) in.signed();
         NodeId client = in.party();
-        Command command = asked(operation);
+        Command command = known(recent.asked, operation);
         String outcome = in.text();
         return new TraceEvent.Completed(
                 nowNanos, operation, client, command, outcome, value(), cause());
@@ -191,10 +188,6 @@ final class Decoder {
 
     Value value() {
         return commands.value();
-    }
-
-    private Command asked(int operation) {
-        return known(recent.asked, operation);
     }
 
     Command known(@Nullable Command[] known, long number) {

@@ -64,26 +64,18 @@ public record Design(
 
     /** The design of the whole sweep. */
     public Design whole() {
-        return new Design(
-                scenario,
-                version,
-                command,
-                firstSeed,
-                lastSeed,
-                Part.WHOLE,
-                cells,
-                jars,
-                inputs,
-                story,
-                legend);
+        return with(Part.WHOLE, jars);
     }
 
     /** This design with the jars of another part as well. Two builds of a jar seldom have one checksum. */
     public Design withJarsOf(Design other) {
-        List<JarChecksum> both =
-                Stream.concat(jars.stream(), other.jars.stream()).distinct().toList();
+        Stream<JarChecksum> both = Stream.concat(jars.stream(), other.jars.stream());
+        return with(part, both.distinct().toList());
+    }
+
+    private Design with(Part part, List<JarChecksum> jars) {
         return new Design(
-                scenario, version, command, firstSeed, lastSeed, part, cells, both, inputs, story,
+                scenario, version, command, firstSeed, lastSeed, part, cells, jars, inputs, story,
                 legend);
     }
 

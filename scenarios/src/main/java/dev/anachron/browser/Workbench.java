@@ -171,21 +171,18 @@ public final class Workbench {
                         + Shell.quoted(request.name()));
             }
             for (String notice : notices) {
-                JsonObject noticeJson = problems.addObject();
-                noticeJson.put("line", 0);
-                noticeJson.put("column", 0);
-                noticeJson.put("message", notice);
-                noticeJson.put("notice", true);
+                addProblem(problems, 0, 0, notice).put("notice", true);
             }
         } catch (InvalidScenarioException e) {
             for (Problem problem : e.problems()) {
-                JsonObject problemJson = problems.addObject();
-                problemJson.put("line", problem.line());
-                problemJson.put("column", problem.column());
-                problemJson.put("message", problem.text());
+                addProblem(problems, problem.line(), problem.column(), problem.text());
             }
         }
         return problems.pretty();
+    }
+
+    private static JsonObject addProblem(JsonArray problems, int line, int column, String message) {
+        return problems.addObject().put("line", line).put("column", column).put("message", message);
     }
 
     private Report report(Request request, boolean forPage) throws InvalidScenarioException {

@@ -37,8 +37,8 @@ public final class Library {
     }
 
     private Library(SortedMap<String, byte[]> files) {
-        files.forEach((path, text) ->
-                add(FOLDER + "/" + path, new String(text, StandardCharsets.UTF_8), catalogue));
+        files.forEach(
+                (path, text) -> add(FOLDER + "/" + path, new String(text, StandardCharsets.UTF_8)));
     }
 
     /** The scenarios below a folder. */
@@ -123,10 +123,10 @@ public final class Library {
     }
 
     /** Adds a file of the catalogue, if it is a scenario. */
-    private static void add(String path, String text, SortedMap<String, Source> found) {
+    private void add(String path, String text) {
         String name = path.substring(path.lastIndexOf('/') + 1);
         if (name.endsWith(SUFFIX)) {
-            Source other = found.put(
+            Source other = catalogue.put(
                     name.substring(0, name.length() - SUFFIX.length()), new Source(path, text));
             if (other != null) {
                 throw new IllegalStateException(

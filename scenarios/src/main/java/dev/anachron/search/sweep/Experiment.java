@@ -61,7 +61,7 @@ public final class Experiment {
         this.source = source;
         this.options = options;
         Map<SourcePosition, SourcePosition> written = new HashMap<>();
-        this.grid = Grid.of(settings(source, written));
+        this.grid = Grid.of(settings(written));
         Map<String, SourcePosition> varied = new LinkedHashMap<>();
         section.vary().forEach(dimension -> varied.put(dimension.path(), dimension.place()));
         grid.choices().getFirst().stream()
@@ -69,18 +69,13 @@ public final class Experiment {
                 .forEach(path -> varied.putIfAbsent(path, SetOption.place(path)));
         this.loader = new SweepLoader(source, varied, written);
         loader.reachVariants(grid.choices().stream().map(grid::sets).toList(), options.variants());
-        this.trials = Trials.of(
-                loader,
-                grid,
-                options.variants(),
-                limits,
-                trialsOfAllVariants(source, options, limits));
+        this.trials =
+                Trials.of(loader, grid, options.variants(), limits, trialsOfAllVariants(limits));
         checkClients();
     }
 
     /** The runs of all variants; null if the options choose none, or do not fit one of the others. */
-    private static @Nullable Trials trialsOfAllVariants(
-            Source source, Overrides options, RunLimits limits) {
+    private @Nullable Trials trialsOfAllVariants(RunLimits limits) {
         if (options.variants().isEmpty()) {
             return null;
         }
@@ -101,8 +96,7 @@ public final class Experiment {
     }
 
     /** @param placesInFile receives the place in the file of each value, by its place as an option */
-    private List<List<String>> settings(
-            Source source, Map<SourcePosition, SourcePosition> placesInFile)
+    private List<List<String>> settings(Map<SourcePosition, SourcePosition> placesInFile)
             throws InvalidScenarioException {
         List<List<String>> settings = new ArrayList<>();
         Map<String, Integer> indexByPath = new HashMap<>();
@@ -121,9 +115,9 @@ public final class Experiment {
         for (String set : options.sets()) {
             Integer replaced = indexByPath.get(Grid.path(set).strip());
             if (replaced == null) {
-                settings.add(values(set, source));
+                settings.add(values(set));
             } else {
-                settings.set(replaced, values(set, source));
+                settings.set(replaced, values(set));
             }
         }
         double combinations = settings.stream()
@@ -141,9 +135,9 @@ public final class Experiment {
     }
 
     /** {@code A..B} is a range of values, unless the setting takes it as one value and is no latency. */
-    private List<String> values(String set, Source source) throws InvalidScenarioException {
+    private List<String> values(String set) throws InvalidScenarioException {
         SourcePosition place = SourcePosition.option("--set " + set);
-        if (!set.matches("[^=]+=\\d[^,]*\\.\\.\\d[^,]*") || isOneValue(set, source)) {
+        if (!set.matches("[^=]+=\\d[^,]*\\.\\.\\d[^,]*") || isOneValue(set)) {
             return Grid.values(set);
         }
         try {
@@ -156,13 +150,13 @@ public final class Experiment {
         }
     }
 
-    private boolean isOneValue(String set, Source source) {
+    private boolean isOneValue(String set) {
         String asLatency = set.replaceFirst("=(.*)", "={ uniform: $1 }");
-        return accepts(set, set, source) && !accepts(set, asLatency, source);
+        return accepts(set, set) && !accepts(set, asLatency);
     }
 
     /** Whether the scenario takes this change in place of one of the options. */
-    private boolean accepts(String replaced, String change, Source source) {
+    private boolean accepts(String replaced, String change) {
         try {
             ScenarioLoader.load(
                     source,

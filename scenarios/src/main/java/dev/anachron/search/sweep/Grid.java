@@ -58,6 +58,7 @@ public record Grid(List<String> fixed, List<List<String>> choices) {
      */
     static List<String> values(String set) {
         int equalsAt = set.indexOf('=');
+        String prefix = set.substring(0, equalsAt + 1);
         List<String> values = new ArrayList<>();
         int depth = 0;
         char quote = 0;
@@ -73,15 +74,11 @@ public record Grid(List<String> fixed, List<List<String>> choices) {
             } else if (letter == ']' || letter == '}' || letter == ')') {
                 depth--;
             } else if (letter == ',' && depth == 0) {
-                values.add(
-                        set.substring(0, equalsAt + 1) + set.substring(from, i).strip());
+                values.add(prefix + set.substring(from, i).strip());
                 from = i + 1;
             }
         }
-        values.add(
-                values.isEmpty()
-                        ? set
-                        : set.substring(0, equalsAt + 1) + set.substring(from).strip());
+        values.add(values.isEmpty() ? set : prefix + set.substring(from).strip());
         // A value that is given twice counts once, so that no two runs of a sweep are equal.
         return values.stream().distinct().toList();
     }

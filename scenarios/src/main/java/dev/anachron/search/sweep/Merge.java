@@ -105,7 +105,9 @@ public final class Merge {
                 lines.add(part.lines());
             }
             try {
-                merge(lines, folder);
+                for (int cell = 0; cell < design.cells().size(); cell++) {
+                    merge(cell, lines, folder);
+                }
             } catch (CannotWriteException | UncheckedIOException e) {
                 folder.abandon();
                 throw e;
@@ -120,12 +122,6 @@ public final class Merge {
             for (Lines opened : lines) {
                 opened.close();
             }
-        }
-    }
-
-    private void merge(List<Lines> lines, SweepFolder folder) throws CannotWriteException {
-        for (int cell = 0; cell < design.cells().size(); cell++) {
-            merge(cell, lines, folder);
         }
     }
 

@@ -41,13 +41,13 @@ public record StoppingRule(double half, String unit) {
     }
 
     boolean reached(long seeds, Variables variables, List<Tally> tallies) {
-        return half > 0
-                && seeds
-                                % (averagedMeasure(variables).isPresent()
-                                        ? SEED_STEP_FOR_MEANS
-                                        : SEED_STEP_FOR_CHANCES)
-                        == 0
-                && isPrecise(variables, tallies);
+        if (half <= 0) {
+            return false;
+        }
+        long step = averagedMeasure(variables).isPresent()
+                ? SEED_STEP_FOR_MEANS
+                : SEED_STEP_FOR_CHANCES;
+        return seeds % step == 0 && isPrecise(variables, tallies);
     }
 
     public boolean isPrecise(Variables variables, List<Tally> tallies) {

@@ -197,17 +197,14 @@ public final class Trials implements Tasks<Task, List<Ending>> {
 
     /** The set-up of each cell. */
     public List<Setup> setups() {
-        return choices.stream()
-                .flatMap(loaded -> loaded.scenario().variants().stream())
-                .map(Variant::setup)
-                .toList();
+        return variants().stream().flatMap(List::stream).map(Variant::setup).toList();
     }
 
     /** The cells, by combination and then by variant. */
     public List<Cell> cells(Grid grid) {
         List<Cell> cells = new ArrayList<>();
         for (int choice = 0; choice < choices.size(); choice++) {
-            for (Variant variant : choices.get(choice).scenario().variants()) {
+            for (Variant variant : variants(choice)) {
                 cells.add(new Cell(variant.name(), grid.choices().get(choice), expected(variant)));
             }
         }

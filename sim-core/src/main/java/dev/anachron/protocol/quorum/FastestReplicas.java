@@ -31,7 +31,7 @@ final class FastestReplicas {
     record ReadIsSlow(RequestKey requestKey) implements QuorumTimer {
         @Override
         public void describe(Description to) {
-            to.word("ReadIsSlow").operation(requestKey.client(), requestKey.serial());
+            requestKey.describeAs("ReadIsSlow", to);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.quorum;
 
+import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Request;
 
@@ -28,5 +29,10 @@ record RequestKey(NodeId client, long serial, long attempt) implements Comparabl
         return byClient != 0
                 ? byClient
                 : bySerial != 0 ? bySerial : Long.compare(attempt, other.attempt);
+    }
+
+    /** Begins the description of a message or timer that belongs to this request. */
+    Description describeAs(String type, Description to) {
+        return to.word(type).operation(client, serial);
     }
 }
