@@ -153,7 +153,8 @@ class GoodScenarioTest {
                                 Guarantee.NONE, WhenBehind.LEADER, 0, Markers.PER_SHARD, false),
                         100_000_000,
                         SECOND,
-                        new Insistence(true, 0, true, false, true, true, false)),
+                        new Insistence(true, 0, true, false, true, true, false),
+                        ClientSettings.Active.ALWAYS),
                 RegisterWorkload.KIND,
                 Settings.of(Map.of(
                         "keys",

@@ -16,11 +16,8 @@ public sealed interface Command extends Described
                 Command.Add,
                 Command.CompareAndSet,
                 Command.Delete,
-                Command.Append,
-                Command.Enqueue,
+                Command.OnItem,
                 Command.Dequeue,
-                Command.Insert,
-                Command.Remove,
                 Command.PutIfAbsent,
                 Command.Acquire,
                 Command.Release,
@@ -308,11 +305,31 @@ public sealed interface Command extends Described
         }
     }
 
+    /** Adds or removes one item of a collection, and only confirms that it is done. */
+    sealed interface OnItem extends Command {
+        Value item();
+
+        @Override
+        default void describe(Description to) {
+            to.word(function()).assign(key(), item());
+        }
+
+        @Override
+        default String argument() {
+            return item().text();
+        }
+
+        @Override
+        default boolean answers() {
+            return false;
+        }
+    }
+
     /**
      * Appends an item to a list, as in Elle's {@code list-append}, or a text to a text. A missing
      * object is an empty one.
      */
-    record Append(String key, Value item) implements Command {
+    record Append(String key, Value item) implements OnItem {
         @Override
         public Value appliedTo(Value before) {
             if (item instanceof Value.Text text && !(before instanceof Value.Listing)) {
@@ -327,28 +344,13 @@ public sealed interface Command extends Described
         }
 
         @Override
-        public void describe(Description to) {
-            to.word("append").assign(key, item);
-        }
-
-        @Override
         public String function() {
             return "append";
-        }
-
-        @Override
-        public String argument() {
-            return item.text();
-        }
-
-        @Override
-        public boolean answers() {
-            return false;
         }
     }
 
     /** Puts an item at the end of a queue. A missing queue is an empty one. */
-    record Enqueue(String key, Value item) implements Command {
+    record Enqueue(String key, Value item) implements OnItem {
         @Override
         public Value appliedTo(Value before) {
             return Value.Listing.of(before).with(item);
@@ -360,23 +362,8 @@ public sealed interface Command extends Described
         }
 
         @Override
-        public void describe(Description to) {
-            to.word("enqueue").assign(key, item);
-        }
-
-        @Override
         public String function() {
             return "enqueue";
-        }
-
-        @Override
-        public String argument() {
-            return item.text();
-        }
-
-        @Override
-        public boolean answers() {
-            return false;
         }
     }
 
@@ -419,7 +406,7 @@ public sealed interface Command extends Described
     }
 
     /** Adds an item to a set. A missing set is an empty one. */
-    record Insert(String key, Value item) implements Command {
+    record Insert(String key, Value item) implements OnItem {
         @Override
         public Value appliedTo(Value before) {
             return Value.Items.of(before).with(item);
@@ -431,28 +418,13 @@ public sealed interface Command extends Described
         }
 
         @Override
-        public void describe(Description to) {
-            to.word("insert").assign(key, item);
-        }
-
-        @Override
         public String function() {
             return "insert";
-        }
-
-        @Override
-        public String argument() {
-            return item.text();
-        }
-
-        @Override
-        public boolean answers() {
-            return false;
         }
     }
 
     /** Removes an item from a set, if it is there. */
-    record Remove(String key, Value item) implements Command {
+    record Remove(String key, Value item) implements OnItem {
         @Override
         public Value appliedTo(Value before) {
             return Value.Items.of(before).without(item);
@@ -464,23 +436,8 @@ public sealed interface Command extends Described
         }
 
         @Override
-        public void describe(Description to) {
-            to.word("remove").assign(key, item);
-        }
-
-        @Override
         public String function() {
             return "remove";
-        }
-
-        @Override
-        public String argument() {
-            return item.text();
-        }
-
-        @Override
-        public boolean answers() {
-            return false;
         }
     }
 

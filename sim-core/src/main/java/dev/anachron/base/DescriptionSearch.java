@@ -17,8 +17,6 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
     private final String key;
     private boolean found;
     private OptionalLong number = OptionalLong.empty();
-    private Version version = Version.NONE;
-    private String text = "";
     private Predicate<Version> wantedVersion = version -> false;
     private @Nullable Predicate<Value> wantedValue;
 
@@ -43,13 +41,6 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
     /** Whether the description contains this key. */
     public static boolean saysKey(Described described, String key) {
         return new DescriptionSearch("", value -> false, key).searchIn(described);
-    }
-
-    /** The first version with this name; {@link Version#NONE} if there is none. */
-    public static Version version(Described described, String name) {
-        DescriptionSearch search = new DescriptionSearch(name, value -> false, "");
-        search.searchIn(described);
-        return search.version;
     }
 
     /** Whether the description contains this version, with or without a name. */
@@ -77,13 +68,6 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
         search.wantedValue = Value.Siblings.class::isInstance;
         search.value(described);
         return search.found;
-    }
-
-    /** The first text with this name; empty if there is none. */
-    public static String text(Described described, String name) {
-        DescriptionSearch search = new DescriptionSearch(name, value -> false, "");
-        search.searchIn(described);
-        return search.text;
     }
 
     private boolean searchIn(Described described) {
@@ -139,17 +123,11 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
 
     @Override
     public Description put(String givenName, String givenText) {
-        if (givenName.equals(name) && text.isEmpty()) {
-            text = givenText;
-        }
         return this;
     }
 
     @Override
     public Description put(String givenName, Version value) {
-        if (givenName.equals(name) && version.equals(Version.NONE)) {
-            version = value;
-        }
         return value(value);
     }
 

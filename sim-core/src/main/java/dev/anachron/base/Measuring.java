@@ -27,16 +27,8 @@ public record Measuring(
             new Interval(0, SimTime.NEVER),
             0,
             Collections.unmodifiableSortedMap(new TreeMap<>()),
-            "");
-
-    /** Measures exactly this window. */
-    public Measuring(
-            Interval window,
-            long deadlineNanos,
-            SortedMap<String, List<NodeId>> groups,
-            String about) {
-        this(window, deadlineNanos, groups, about, false);
-    }
+            "",
+            false);
 
     /** Copies the window with a later start. */
     public Measuring from(long nanos) {

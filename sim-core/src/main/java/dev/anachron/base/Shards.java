@@ -94,16 +94,14 @@ public final class Shards {
         }
         int end = key.indexOf(' ');
         String first = end < 0 ? key : key.substring(0, end);
-        return all.stream()
-                .filter(shard -> first.startsWith(shard.name() + "-"))
-                .findFirst()
+        return Lists.first(all, shard -> first.startsWith(shard.name() + "-"))
                 .orElseGet(() -> onRing(first));
     }
 
     private Shard onRing(String key) {
         HashRing builtRing = ring;
         if (builtRing == null) {
-            builtRing = new HashRing(all.stream().map(Shard::name).toList());
+            builtRing = new HashRing(Lists.map(all, Shard::name));
             ring = builtRing;
         }
         return named(builtRing.ownerOf(key));

@@ -47,18 +47,23 @@ public sealed interface Statement extends Described {
         }
     }
 
-    /** Replaces an object's value. */
-    record Write(String key, long value) implements Statement {
+    /** A statement that changes one object. */
+    sealed interface Writing extends Statement {
+        String key();
+
         @Override
-        public Optional<String> about() {
-            return Optional.of(key);
+        default Optional<String> about() {
+            return Optional.of(key());
         }
 
         @Override
-        public boolean writes() {
+        default boolean writes() {
             return true;
         }
+    }
 
+    /** Replaces an object's value. */
+    record Write(String key, long value) implements Writing {
         @Override
         public void describe(Description to) {
             to.word("write").assign(key, value);
@@ -69,17 +74,7 @@ public sealed interface Statement extends Described {
      * Writes the number that the transaction read before, plus or minus a constant. The client
      * computes it, so it overwrites changes that others made in between.
      */
-    record Change(String key, long by) implements Statement {
-        @Override
-        public Optional<String> about() {
-            return Optional.of(key);
-        }
-
-        @Override
-        public boolean writes() {
-            return true;
-        }
-
+    record Change(String key, long by) implements Writing {
         @Override
         public void describe(Description to) {
             to.word("write").put(key, key + (by < 0 ? "" : "+") + by);
@@ -87,17 +82,7 @@ public sealed interface Statement extends Described {
     }
 
     /** Adds to the value in the store, like {@code UPDATE … SET balance = balance - 5}. */
-    record Add(String key, long by) implements Statement {
-        @Override
-        public Optional<String> about() {
-            return Optional.of(key);
-        }
-
-        @Override
-        public boolean writes() {
-            return true;
-        }
-
+    record Add(String key, long by) implements Writing {
         @Override
         public void describe(Description to) {
             to.word("add").assign(key, by);
@@ -105,17 +90,7 @@ public sealed interface Statement extends Described {
     }
 
     /** Appends an item to a list. */
-    record Append(String key, long item) implements Statement {
-        @Override
-        public Optional<String> about() {
-            return Optional.of(key);
-        }
-
-        @Override
-        public boolean writes() {
-            return true;
-        }
-
+    record Append(String key, long item) implements Writing {
         @Override
         public void describe(Description to) {
             to.word("append").assign(key, item);

@@ -32,31 +32,7 @@ public record ClientSettings(
         long timeoutNanos,
         Insistence insistence,
         Active active) {
-    /** A client that is active all the time. */
-    public ClientSettings(
-            NodeId id,
-            List<NodeId> sees,
-            Pace pace,
-            Levels levels,
-            ReadPolicy policy,
-            SessionRules rules,
-            long retryNanos,
-            long timeoutNanos,
-            Insistence insistence) {
-        this(
-                id,
-                sees,
-                pace,
-                levels,
-                policy,
-                rules,
-                retryNanos,
-                timeoutNanos,
-                insistence,
-                Active.ALWAYS);
-    }
-
-    /** A client that waits for each answer, and does not pause between two attempts. */
+    /** A client that is always active, waits for each answer, and does not pause between two attempts. */
     public ClientSettings(
             NodeId id,
             List<NodeId> sees,
@@ -66,7 +42,17 @@ public record ClientSettings(
             SessionRules rules,
             long retryNanos,
             long timeoutNanos) {
-        this(id, sees, pace, levels, policy, rules, retryNanos, timeoutNanos, Insistence.USUAL);
+        this(
+                id,
+                sees,
+                pace,
+                levels,
+                policy,
+                rules,
+                retryNanos,
+                timeoutNanos,
+                Insistence.USUAL,
+                Active.ALWAYS);
     }
 
     /** Another client that behaves like this one. */

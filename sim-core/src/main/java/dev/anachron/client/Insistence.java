@@ -22,17 +22,9 @@ public record Insistence(
         boolean repeatsChanges,
         boolean defaultRetry,
         boolean patient) {
-    /** For a client that repeats reads and writes alike. */
-    public Insistence(boolean waits, long backoffNanos, boolean open) {
-        this(waits, backoffNanos, open, false, true, false, false);
-    }
-
-    /** For a client with one connection. */
-    public Insistence(boolean waits, long backoffNanos) {
-        this(waits, backoffNanos, false);
-    }
-    /** The client waits for an answer, and repeats a request without a pause. */
-    public static final Insistence USUAL = new Insistence(true, 0);
+    /** The client has one connection, waits for an answer, and repeats reads and writes without a pause. */
+    public static final Insistence USUAL =
+            new Insistence(true, 0, false, false, true, false, false);
 
     /** Whether silence alone never makes the client send a second copy to a node; see {@link Retries}. */
     public boolean sparesSilentNodes() {

@@ -1,5 +1,6 @@
 package dev.anachron.client;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
@@ -29,12 +30,9 @@ public final class Reach {
         this.distances = distances;
         this.allAlike = distances.values().stream().distinct().count() < 2;
         List<NodeId> ordered = nearestFirst
-                ? seen.stream()
-                        .sorted(Comparator.comparing(this::distance, Distance.ORDER))
-                        .toList()
+                ? Lists.sorted(seen, Comparator.comparing(this::distance, Distance.ORDER))
                 : seen;
-        List<NodeId> routers =
-                ordered.stream().filter(shards.routers()::contains).toList();
+        List<NodeId> routers = Lists.filter(ordered, shards.routers()::contains);
         for (Shard shard : shards.all()) {
             byShard.put(shard.name(), routers.isEmpty() ? new ArrayList<>() : routers);
         }
@@ -59,9 +57,7 @@ public final class Reach {
     /** The given nodes that are in the same region as the first of them. */
     List<NodeId> besideFirst(List<NodeId> nodes) {
         Distance first = distance(nodes.getFirst());
-        return allAlike
-                ? nodes
-                : nodes.stream().filter(node -> distance(node).isBeside(first)).toList();
+        return allAlike ? nodes : Lists.filter(nodes, node -> distance(node).isBeside(first));
     }
 
     /** The nodes that can answer requests for objects of a shard, the preferred one first. */

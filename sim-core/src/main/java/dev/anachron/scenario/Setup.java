@@ -58,26 +58,7 @@ public record Setup(
         FinalReads finalReads,
         Measuring measuring) {
 
-    /** A set-up whose whole run is measured. */
-    public Setup(
-            long durationNanos,
-            Cluster cluster,
-            Links network,
-            List<ClientPlan> clients,
-            List<ScriptStep> script,
-            List<PlannedFault> faults,
-            FinalReads finalReads) {
-        this(
-                durationNanos,
-                cluster,
-                network,
-                clients,
-                script,
-                faults,
-                finalReads,
-                Measuring.WHOLE_RUN);
-    }
-    /** A set-up without final reads. */
+    /** A set-up without final reads, whose whole run is measured. */
     public Setup(
             long durationNanos,
             Cluster cluster,
@@ -85,7 +66,15 @@ public record Setup(
             List<ClientPlan> clients,
             List<ScriptStep> script,
             List<PlannedFault> faults) {
-        this(durationNanos, cluster, network, clients, script, faults, FinalReads.NONE);
+        this(
+                durationNanos,
+                cluster,
+                network,
+                clients,
+                script,
+                faults,
+                FinalReads.NONE,
+                Measuring.WHOLE_RUN);
     }
 
     public Setup {
@@ -312,20 +301,11 @@ public record Setup(
             byType = Collections.unmodifiableSortedMap(new TreeMap<>(byType));
         }
 
-        /** Work with a queue of any length. */
-        public Work(
-                Latency handler,
-                SortedMap<String, Latency> byType,
-                Latency diskWrite,
-                long flushEveryNanos) {
-            this(handler, byType, diskWrite, flushEveryNanos, 0);
-        }
-
         /** Work that takes no time. */
         public static final Work NONE = of(Latency.constant(0), Latency.constant(0));
 
         public static Work of(Latency handler, Latency diskWrite) {
-            return new Work(handler, new TreeMap<>(), diskWrite, 0);
+            return new Work(handler, new TreeMap<>(), diskWrite, 0, 0);
         }
 
         /** Whether a crash of the process alone can lose writes that were done. */

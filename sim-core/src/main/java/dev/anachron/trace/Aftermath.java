@@ -1,5 +1,6 @@
 package dev.anachron.trace;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.FinalState;
 import dev.anachron.trace.TraceEvent.Insight;
@@ -81,15 +82,11 @@ public record Aftermath(
     /** The part that concerns these nodes. */
     Aftermath of(Predicate<NodeId> concerned) {
         return new Aftermath(
-                onDisks.stream()
-                        .filter(event -> concerned.test(new NodeId(event.place())))
-                        .toList(),
+                Lists.filter(onDisks, event -> concerned.test(new NodeId(event.place()))),
                 liars.stream().filter(concerned).collect(Collectors.toCollection(TreeSet::new)),
                 finalState,
                 underWay,
-                exceptions.stream()
-                        .filter(exception -> concerned.test(exception.node()))
-                        .toList(),
+                Lists.filter(exceptions, exception -> concerned.test(exception.node())),
                 localMessages,
                 endNanos,
                 storm,
@@ -105,9 +102,9 @@ public record Aftermath(
     /** A copy whose facts have the form in which these events are stored, so that they can be compared. */
     Aftermath asKeptIn(Events events) {
         return new Aftermath(
-                onDisks.stream()
-                        .map(event -> event instanceof Noted noted ? events.asKept(noted) : event)
-                        .toList(),
+                Lists.map(
+                        onDisks,
+                        event -> event instanceof Noted noted ? events.asKept(noted) : event),
                 liars,
                 finalState,
                 underWay,

@@ -1,6 +1,7 @@
 package dev.anachron.trace;
 
 import dev.anachron.base.Interval;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.NodeState.Meaning.Kind;
 import dev.anachron.trace.States.Change;
@@ -51,9 +52,7 @@ public final class Cards {
 
     /** The field with this meaning, if the node has one. */
     public Optional<Change> find(Kind kind, NodeId node, long nanos) {
-        return at(node, nanos).stream()
-                .filter(change -> change.meaning().kind() == kind)
-                .findFirst();
+        return Lists.first(at(node, nanos), change -> change.meaning().kind() == kind);
     }
 
     /** Whether that field differs between these nodes, or changes, while they run. */

@@ -2,6 +2,7 @@ package dev.anachron.trace;
 
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -65,7 +66,7 @@ public final class ClusterTimeline {
         this.trace = trace;
         trace.events().insights().forEach(this::see);
         rolesInOrder = inOrder(roles.values());
-        leaderships = rolesInOrder.stream().filter(RoleSpan::leads).toList();
+        leaderships = Lists.filter(rolesInOrder, RoleSpan::leads);
     }
 
     private void see(Insight event) {
@@ -170,9 +171,7 @@ public final class ClusterTimeline {
     /** The first leadership of each epoch, in the order of the trace. */
     public List<RoleSpan> elections() {
         Set<Long> epochs = new TreeSet<>();
-        return rolesAsNoted.stream()
-                .filter(role -> role.leads() && epochs.add(role.epoch()))
-                .toList();
+        return Lists.filter(rolesAsNoted, role -> role.leads() && epochs.add(role.epoch()));
     }
 
     /** The times in which at least one node led without interruption, in order. */

@@ -1,6 +1,7 @@
 package dev.anachron.trace;
 
 import dev.anachron.base.Action;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.internal.AttemptId;
 import dev.anachron.spi.internal.TransactionStep;
@@ -34,13 +35,12 @@ public record JournalEntry(
 
     /** The statement's read of an object. */
     public Optional<Action> read(String key) {
-        return actions().stream()
-                .filter(action -> !action.kind().writes() && action.key().equals(key))
-                .findFirst();
+        return Lists.first(
+                actions(), action -> !action.kind().writes() && action.key().equals(key));
     }
 
     /** A statement writes at most one object. */
     public Optional<Action> write() {
-        return actions().stream().filter(action -> action.kind().writes()).findFirst();
+        return Lists.first(actions(), action -> action.kind().writes());
     }
 }

@@ -24,14 +24,9 @@ public record States(
         List<Timeout> timeouts,
         List<LocalValue> values,
         List<Interval> gaps) {
-    /** Without values. */
-    public States(List<Change> changes, List<Leased> leases, List<Timeout> timeouts) {
-        this(changes, leases, timeouts, List.of(), List.of());
-    }
-
-    /** Without timeouts. */
+    /** Without timeouts and values. */
     public States(List<Change> changes, List<Leased> leases) {
-        this(changes, leases, List.of());
+        this(changes, leases, List.of(), List.of(), List.of());
     }
     /** For a run whose states were not recorded. */
     public static final States NONE = new States(List.of(), List.of());

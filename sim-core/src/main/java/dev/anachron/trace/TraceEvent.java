@@ -4,6 +4,7 @@ import dev.anachron.base.BriefText;
 import dev.anachron.base.ClockLine;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
@@ -50,12 +51,12 @@ public sealed interface TraceEvent {
     String place();
 
     /** The event in words, without time and place. */
-    String text();
+    default String text() {
+        return text(Described::text);
+    }
 
     /** As {@link #text()}, with this spelling of what the event carries. */
-    default String text(Function<Described, String> spelling) {
-        return text();
-    }
+    String text(Function<Described, String> spelling);
 
     /** As {@link #text()}, but as stored files have it: brief, except for operations. */
     default String storedText() {
@@ -117,11 +118,6 @@ public sealed interface TraceEvent {
         }
 
         @Override
-        public String text() {
-            return text(Described::text);
-        }
-
-        @Override
         public String text(Function<Described, String> spelling) {
             return text(to, spelling.apply(message));
         }
@@ -174,11 +170,6 @@ public sealed interface TraceEvent {
         }
 
         @Override
-        public String text() {
-            return text(Described::text);
-        }
-
-        @Override
         public String text(Function<Described, String> spelling) {
             return text(from, spelling.apply(message));
         }
@@ -221,11 +212,6 @@ public sealed interface TraceEvent {
         }
 
         @Override
-        public String text() {
-            return text(Described::text);
-        }
-
-        @Override
         public String text(Function<Described, String> spelling) {
             return text(to, spelling.apply(message));
         }
@@ -263,11 +249,6 @@ public sealed interface TraceEvent {
         }
 
         @Override
-        public String text() {
-            return text(Described::text);
-        }
-
-        @Override
         public String text(Function<Described, String> spelling) {
             long late = atNanos - dueNanos;
             return "timer " + spelling.apply(timer)
@@ -290,11 +271,6 @@ public sealed interface TraceEvent {
         @Override
         public String kind() {
             return "saved";
-        }
-
-        @Override
-        public String text() {
-            return text(Described::text);
         }
 
         @Override
@@ -337,11 +313,6 @@ public sealed interface TraceEvent {
         }
 
         @Override
-        public String text() {
-            return text(Described::text);
-        }
-
-        @Override
         public String text(Function<Described, String> spelling) {
             return "· " + spelling.apply(fact)
                     + (omitted == 0 ? "" : " (after " + omitted + AS_BEFORE);
@@ -365,11 +336,6 @@ public sealed interface TraceEvent {
         @Override
         public String storedText() {
             return text(StoredText::of);
-        }
-
-        @Override
-        public String text() {
-            return text(Described::text);
         }
 
         @Override
@@ -405,11 +371,6 @@ public sealed interface TraceEvent {
         }
 
         @Override
-        public String text() {
-            return text(Described::text);
-        }
-
-        @Override
         public String text(Function<Described, String> spelling) {
             return outcome + " " + spelling.apply(command)
                     + (outcome.equals("ok") ? " → " + spelling.apply(value) : "");
@@ -442,9 +403,7 @@ public sealed interface TraceEvent {
         public List<Noted> notes() {
             return found == null
                     ? List.of()
-                    : found.stream()
-                            .map(stored -> new Noted(atNanos, node, stored))
-                            .toList();
+                    : Lists.map(found, stored -> new Noted(atNanos, node, stored));
         }
 
         @Override
@@ -473,7 +432,7 @@ public sealed interface TraceEvent {
         }
 
         @Override
-        public String text() {
+        public String text(Function<Described, String> spelling) {
             return switch (change) {
                 case CRASHED -> "crashed";
                 case RESTARTED -> "restarted";
@@ -511,7 +470,7 @@ public sealed interface TraceEvent {
         }
 
         @Override
-        public String text() {
+        public String text(Function<Described, String> spelling) {
             String claim = uncertaintyNanos == 0
                     ? ""
                     : " (claims to be at most " + SimTime.span(uncertaintyNanos) + " off)";
@@ -550,7 +509,7 @@ public sealed interface TraceEvent {
         }
 
         @Override
-        public String text() {
+        public String text(Function<Described, String> spelling) {
             return (began ? "begins: " : "ends: ") + what;
         }
     }

@@ -84,11 +84,6 @@ public record Rga(List<Element> elements) implements Crdt<Rga> {
         return new Rga(blocks().replacing(at, added));
     }
 
-    /** Inserts one element. */
-    public Rga with(Version id, Version after, Value item) {
-        return with(id, after, List.of(item));
-    }
-
     /** Erases elements. As an operation, it must be applied after their insertion. */
     public Rga without(Collection<Version> ids) {
         Set<Version> erased = new LinkedHashSet<>(ids);
