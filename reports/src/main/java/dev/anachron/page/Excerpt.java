@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import java.util.Objects;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
@@ -38,7 +39,7 @@ final class Excerpt {
         SortedSet<NodeId> parties = new TreeSet<>();
         for (Operation operation : decisive) {
             parties.add(operation.client());
-            Stream.ofNullable(operation.servedBy()).forEach(parties::add);
+            parties.add(Objects.requireNonNullElse(operation.servedBy(), operation.client()));
         }
         Deque<Picked> keyEvents = new ArrayDeque<>();
         Deque<Picked> others = new ArrayDeque<>();

@@ -155,8 +155,9 @@ public final class EditableScenario {
     private static Tree without(Tree tree, List<String> path, int index) {
         String key = path.get(index);
         boolean last = index == path.size() - 1;
-        if (tree instanceof Mapping mapping && mapping.find(key) instanceof Entry entry) {
-            return last
+        if (tree instanceof Mapping mapping) {
+            Entry entry = mapping.find(key);
+            return last || entry == null
                     ? mapping.without(key)
                     : mapping.with(key, without(entry.value(), path, index + 1));
         }

@@ -132,6 +132,6 @@ record TestText(Terminal terminal, boolean details) {
                             "untested",
                             List.of())));
         }
-        return tests;
+        return List.copyOf(tests);
     }
 }

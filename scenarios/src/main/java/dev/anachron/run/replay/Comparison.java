@@ -76,7 +76,7 @@ public record Comparison(
                     + String.join(", ", names(other)) + "; expected one of "
                     + String.join(", ", names(base)));
         }
-        return pairs;
+        return List.copyOf(pairs);
     }
 
     private static Side firstSide(StoredResult result) {

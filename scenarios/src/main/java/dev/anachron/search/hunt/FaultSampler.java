@@ -139,7 +139,7 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
                     Times.rounded(endNanos),
                     TREES.map("to", node, "share", random.pick(List.of("50%", "100%")))));
         }
-        return strikes;
+        return List.copyOf(strikes);
     }
 
     /** Keeps the first few of a kind. Each fault that duplicates or replays messages also copies the copies of the others. */

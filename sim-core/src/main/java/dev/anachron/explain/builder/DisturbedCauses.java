@@ -54,9 +54,11 @@ record DisturbedCauses(StoryBuilder story) {
 
     /** The claim that a message came from an earlier epoch than its receiver's. A message names its epoch with the protocol's word, such as "term". */
     private Optional<Claim> outdated(Link link) {
-        if (!(link.input() instanceof Delivered message)
-                || !(story.timeline().role(message.to(), message.atNanos() - 1)
-                        instanceof RoleSpan receiver)) {
+        if (!(link.input() instanceof Delivered message)) {
+            return Optional.empty();
+        }
+        RoleSpan receiver = story.timeline().role(message.to(), message.atNanos() - 1);
+        if (receiver == null) {
             return Optional.empty();
         }
         Fact.Role role = receiver.role();
