@@ -219,8 +219,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
                 .filter(promise -> !RequiredPromises.needsFinalReads(promise)
                         || hasSettled(run, monitor.recovery))
                 .toList());
-        Map<String, Verdict> verdicts =
-                new LinkedHashMap<>(CheckerRunner.judge(checkers, run, List.of()));
+        Map<String, Verdict> verdicts = new LinkedHashMap<>(CheckerRunner.forHunt(checkers, run));
         Limits.of(subject.limits)
                 .forEach(limit -> verdicts.put(limit.measure().name(), limit.judge(run)));
         return verdicts;
@@ -247,10 +246,9 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
     List<String> broken(Setup setup, long seed) {
         Promises all = run -> new Assessment(
                 run,
-                CheckerRunner.judge(
+                CheckerRunner.forHunt(
                         checkers(subject.requiredPromises.promises(setup)),
-                        new Dossier(run.history(), run.trace()),
-                        List.of()));
+                        new Dossier(run.history(), run.trace())));
         return Stream.ofNullable(new BoundedRun(setup, seed, USUAL_LIMITS, all)
                         .run(Recording.observed(new Observer() {}))
                         .assessment())

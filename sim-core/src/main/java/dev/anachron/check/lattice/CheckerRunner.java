@@ -51,9 +51,19 @@ public final class CheckerRunner {
                     .distinct()
                     .count();
 
+    /** What the verdicts are for, which decides how many of them need a proof of their own. */
+    private enum Purpose {
+        /** A reader gets the reason of each verdict. */
+        READING,
+        /** A hunt tells violations apart by their proofs. */
+        HUNTING,
+        /** Statistics need only the proofs of the promises that are asked for. */
+        COUNTING
+    }
+
     private final Dossier run;
     private final Collection<String> asked;
-    private final boolean withReasons;
+    private final Purpose purpose;
 
     /** Whether the searches for an order would take long. Their cost is clients times operations. */
     private final boolean isLong;
@@ -65,10 +75,10 @@ public final class CheckerRunner {
 
     private boolean inStoreOrder;
 
-    private CheckerRunner(Dossier run, Collection<String> asked, boolean withReasons) {
+    private CheckerRunner(Dossier run, Collection<String> asked, Purpose purpose) {
         this.run = run;
         this.asked = asked;
-        this.withReasons = withReasons;
+        this.purpose = purpose;
         this.isLong = run.answer(CLIENT_COUNT) * run.history().operations().size() > LONG_RUN_COST;
     }
 
@@ -84,13 +94,18 @@ public final class CheckerRunner {
      */
     public static Map<String, Verdict> withReasons(
             List<Checker> checkers, Dossier run, Collection<String> asked) {
-        return new CheckerRunner(run, asked, true).judgeAll(checkers);
+        return new CheckerRunner(run, asked, Purpose.READING).judgeAll(checkers);
     }
 
     /** Finds the same verdicts for statistics, which need only the reasons of the promises that are asked for. */
     public static Map<String, Verdict> judge(
             List<Checker> checkers, Dossier run, Collection<String> asked) {
-        return new CheckerRunner(run, asked, false).judgeAll(checkers);
+        return new CheckerRunner(run, asked, Purpose.COUNTING).judgeAll(checkers);
+    }
+
+    /** Finds the same verdicts for a hunt, which needs the proofs of violations, but no reason why a promise holds. */
+    public static Map<String, Verdict> forHunt(List<Checker> checkers, Dossier run) {
+        return new CheckerRunner(run, List.of(), Purpose.HUNTING).judgeAll(checkers);
     }
 
     private Map<String, Verdict> judgeAll(List<Checker> checkers) {
@@ -145,7 +160,8 @@ public final class CheckerRunner {
         }
         boolean brief = isLong && !asked.contains(order.name());
         // While linearizability is undecided, the proofs of weaker models may still decide it.
-        boolean needless = !needsReason(order.name())
+        boolean needless = purpose == Purpose.COUNTING
+                && !asked.contains(order.name())
                 && LevelMap.hasStatus(verdicts, LINEARIZABLE, Status.INVALID);
         if ((brief
                         || needless
@@ -170,17 +186,14 @@ public final class CheckerRunner {
         String name = checker.name();
         boolean tooLong = checker instanceof OrderChecker order
                 && (isLong || hasManyChains(order, LONG_COST_IF_OPEN));
-        if (!tooLong && (needsReason(name) || !Occasions.areCertain(name, run))) {
+        boolean needsReason = purpose == Purpose.READING || asked.contains(name);
+        if (!tooLong && (needsReason || !Occasions.areCertain(name, run))) {
             Verdict verdict = ownVerdict(checker);
             if (verdict.status() != Status.UNKNOWN || !Occasions.areKnown(name)) {
                 return verdict;
             }
         }
         return Occasions.exist(name, run) ? Verdict.valid(reason) : Verdict.untested(reason);
-    }
-
-    private boolean needsReason(String name) {
-        return withReasons || asked.contains(name);
     }
 
     /** A run that is linearizable, or fits the store's order, needs no search for an order. */

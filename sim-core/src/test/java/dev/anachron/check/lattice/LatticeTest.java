@@ -124,6 +124,21 @@ class LatticeTest {
         }
     }
 
+    /** A hunt tells violations apart by their proofs, but a sweep only counts them. */
+    @Test
+    void onlyASweepSparesTheProofOfAModelThatIncludesABrokenOne() {
+        Dossier run = Dossier.of(HistoryText.inSequence("a write x=1; a read x → nil"));
+        assertThat(CheckerRunner.judge(MODELS, run, List.of()).get("causal"))
+                .extracting(Verdict::reason)
+                .asString()
+                .startsWith("It includes");
+        assertThat(CheckerRunner.forHunt(MODELS, run).get("causal"))
+                .isEqualTo(CheckerRunner.judge(MODELS, run).get("causal"))
+                .extracting(Verdict::reason)
+                .asString()
+                .doesNotStartWith("It includes");
+    }
+
     /** The checkers of the weaker models would need memory for 2,500 clients times 5,001 operations. */
     @Test
     void theStoresOrderDecidesARunWithManyClients() {
