@@ -8,6 +8,10 @@ find_archive() {
     esac
     [ -n "${XDG_CACHE_HOME:-}${HOME:-}" ] || return 0
     cache=${XDG_CACHE_HOME:-$HOME/.cache}/anachron
+    # An archive is moved into the folder when it is complete. So one that is newer than the folder was damaged afterwards.
+    for written in "$cache"/*.aot; do
+        if [ "$written" -nt "$cache" ]; then rm -f "$written" 2>/dev/null; fi
+    done
     # Java rejects the archive of a jar or a Java that was replaced, even by an older file. So sizes and dates are in its name.
     edition=$(LC_ALL=C TZ=UTC0 ls -lLn "$jar" "$java_home/lib/modules" 2>/dev/null | cksum)
     place=$java_version-$(printf '%s' "$java_home $jar" | cksum | tr ' ' -)-${edition%% *}.aot
@@ -56,9 +60,10 @@ write_archive() {
         set -- check "$scratch/result" --variant local
     fi
     learn -XX:AOTMode=record -XX:AOTConfiguration="$scratch/list" -jar "$jar" "$@"
-    learn -XX:AOTMode=create -XX:AOTConfiguration="$scratch/list" -XX:AOTCache="$scratch/archive" -jar "$jar"
-    sync "$scratch/archive" # Java would crash with one that a power cut had left incomplete
-    mv -f "$scratch/archive" "$record"
+    if learn -XX:AOTMode=create -XX:AOTConfiguration="$scratch/list" -XX:AOTCache="$scratch/archive" -jar "$jar"; then
+        sync "$scratch/archive" # Java would crash with one that a power cut had left incomplete
+        mv -f "$scratch/archive" "$record"
+    fi
     rm -rf "$scratch"
 }
 

@@ -135,6 +135,19 @@ class JavaOptionsTest {
         assertThat(folder.resolve("cache/anachron")).isDirectoryContaining("glob:**/classes-*.aot");
     }
 
+    @Test
+    void aDamagedArchiveIsNotUsed() throws Exception {
+        String script = """
+                touch -t 200001010000 cache/anachron
+                for archive in cache/anachron/classes-*; do echo junk >$archive; done
+                exec sh bin/anachron $2
+                """;
+        assertThat(printed(started("25", "sweep", "", script)))
+                .contains("-jar")
+                .noneMatch(option -> option.startsWith("-XX:AOTCache"));
+        assertThat(folder.resolve("cache/anachron")).isDirectoryNotContaining("glob:**/classes-*");
+    }
+
     /** The writer of an archive waits for Java's end, which such a caller notices only after the end of the output. */
     @Test
     void aCallerCanReadTheWholeOutputOfTheFirstCheck() throws Exception {
