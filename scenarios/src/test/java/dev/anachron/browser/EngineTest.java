@@ -81,8 +81,11 @@ class EngineTest {
     private static String script() throws Exception {
         try (InputStream in =
                 EngineTest.class.getResourceAsStream("/dev/anachron/page/js/engine.js")) {
+            // The page's limit of time would let the comparison depend on the machine's speed.
+            String patient = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replaceFirst("LONGEST_MILLIS = \\d+", "LONGEST_MILLIS = 900000");
             // A module has a scope of its own.
-            return "(() => {" + new String(in.readAllBytes(), StandardCharsets.UTF_8) + "})();";
+            return "(() => {" + patient + "})();";
         }
     }
 
