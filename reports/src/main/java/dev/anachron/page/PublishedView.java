@@ -53,7 +53,7 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
                         : Lists.map(report.variants(), judged -> row(report, judged, measures)));
     }
 
-    /** The measures with published numbers, and other measures of the same family that have expectations. */
+    /** The measures with published numbers, and then the other measures that have expectations. */
     private static List<String> measures(Report report) {
         List<String> measures = report.variants().stream()
                 .flatMap(judged -> judged.variant().published().stream())

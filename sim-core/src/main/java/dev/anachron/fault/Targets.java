@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** Defines the words with which a scenario names a fault's targets, such as {@code leader} or {@code others}, and resolves them to nodes and clients. */
 public final class Targets {
-    /** Every node that no other group of the same fault names. */
+    /** Every node that no other list of targets in the same fault names, such as the other side of a partition. */
     public static final String OTHERS = "others";
 
     /** In a fault with a trigger, the node that had the event, unless a party has this name. */
@@ -28,7 +28,7 @@ public final class Targets {
     /** The word for all clients. */
     public static final String CLIENTS = "clients";
 
-    /** The words that a scenario may use beside the names of parties. */
+    /** The words that a scenario may use beside the names of parties, which are nodes and clients. */
     public static final List<String> ROLES = List.of(
             "leader",
             FOLLOWER,
@@ -42,7 +42,7 @@ public final class Targets {
             "backups",
             CLIENTS);
 
-    /** The words that mean a single node of a group. If there are several groups, the word must name one. */
+    /** Two words for the node that leads. With several shards, the word must name one: {@code leader:s2}. */
     public static final List<String> LEADERS = List.of("leader", "primary");
 
     private static final String SHARD_SEPARATOR = ":";

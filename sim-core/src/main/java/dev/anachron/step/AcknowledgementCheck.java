@@ -8,7 +8,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import org.jspecify.annotations.Nullable;
 
-/** Checks that followers keep what they acknowledged. An entry counts as acknowledged if the handler that stored it sent something to another node. */
+/** Checks that followers keep what they acknowledged, and that a leader's matchIndex is true. An entry counts as acknowledged if the handler that stored it sent something to another node. */
 final class AcknowledgementCheck implements StepCheck {
     private final ConsensusGroup group;
 

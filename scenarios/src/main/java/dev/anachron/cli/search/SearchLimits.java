@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** After a hunt or exploration that found nothing, prints the promises that it judged, and those that an ordinary run of the scenario violates anyway. */
 record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
     /** The plain run must not take longer than a short search. */
-    private static final RunLimits LIMITS = RunLimits.ofEvents(2_000_000);
+    private static final RunLimits PLAIN_RUN_LIMITS = RunLimits.ofEvents(2_000_000);
 
     /** Returns the promises that the plain run breaks and the search did not judge, the main one first. */
     List<String> print(Collection<String> judged, Scenario scenario, Variant variant)
@@ -38,7 +38,8 @@ record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
                 .toList();
         List<String> missed =
                 broken.orElse(List.of()).stream().filter(judged::contains).toList();
-        if (broken.isEmpty()) {
+        boolean plainRunEnded = broken.isPresent();
+        if (!plainRunEnded) {
             layout.line(
                     "A plain run judges more promises, but did not end soon enough to compare:");
         }
@@ -50,7 +51,7 @@ record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
             layout.line(terminal.bad("Not judged, but violated in a plain run: "
                     + String.join(", ", unjudged) + "."));
         }
-        if (broken.filter(List::isEmpty).isEmpty()) {
+        if (!plainRunEnded || !missed.isEmpty() || !unjudged.isEmpty()) {
             boolean named = scenario.variants().size() > 1 || !arguments.variants.isEmpty();
             List<String> selected = named ? List.of(variant.name()) : List.of();
             terminal.line("  " + arguments.command("run", scenario.seed(), selected));
@@ -62,7 +63,7 @@ record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
             throws IOException {
         try (TraceStores stores = TraceStores.temporary()) {
             RunResult result = new BoundedRun(
-                            variant.setup(), scenario.seed(), LIMITS, new VariantPromises(variant))
+                            variant.setup(), scenario.seed(), PLAIN_RUN_LIMITS, new VariantPromises(variant))
                     .run(Recording.whole(stores));
             return Optional.ofNullable(result.judged())
                     .map(run -> Stream.concat(

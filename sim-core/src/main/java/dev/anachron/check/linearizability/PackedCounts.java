@@ -1,8 +1,9 @@
 package dev.anachron.check.linearizability;
 
 /**
- * The number of calls used of each kind, in the last words of a configuration. Several counts share
- * a word if they all stay small enough. The top bit of each count is always 0.
+ * The layout of the counts at the end of a row, which is one state of a search as an array of longs ("words").
+ * Each count says how many calls of one kind the search has placed. Small counts share a word.
+ * The top bit of each count stays 0, so that one subtraction compares all counts of a word.
  *
  * @param kinds the number of counts
  * @param bits the bits of each count

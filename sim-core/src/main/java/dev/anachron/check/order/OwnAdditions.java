@@ -19,12 +19,9 @@ import java.util.Objects;
  * Tries to prove read your writes for a counter without a search. Each sum that a client read must
  * consist of all its earlier acknowledged additions, plus any of those that overlap the read or
  * come from other clients.
- *
- * <p>A store may lose additions while others make up the sum. So if it has versions, no read may
- * have an older version, or a smaller sum, than its client got for an addition.
  */
 final class OwnAdditions {
-    /** The least sum of the additions that any read may include; every sum up to {@link #range} above it is possible, too. */
+    /** The least sum of the optional additions, which a read may or may not include; every sum up to {@link #range} above it is possible, too. */
     private long leastSum;
 
     private long range;
@@ -35,25 +32,26 @@ final class OwnAdditions {
     private Sums acknowledged = Sums.NONE;
 
     /**
-     * The sums of some additions. An addition "leaves no gap" if every number up to the new maximum
-     * remains a possible sum.
+     * The sums of some additions. An addition "leaves no gap" if the possible sums remain a range.
+     * With the sums 0 to 2, adding 3 gives 0 to 5, but adding 4 leaves a gap at 3.
      *
      * @param any whether there is one, so that the counter has a value
+     * @param all the sum of all of them
      * @param down the sum of the negative ones that leave no gap
      * @param up the sum of the positive ones that leave no gap
      */
     private record Sums(boolean any, long all, long down, long up) {
         static final Sums NONE = new Sums(false, 0, 0, 0);
 
-        Sums plus(long delta, boolean small) {
-            long part = small ? delta : 0;
+        Sums plus(long delta, boolean gapless) {
+            long part = gapless ? delta : 0;
             return new Sums(true, all + delta, down + Math.min(part, 0), up + Math.max(part, 0));
         }
     }
 
     private OwnAdditions() {}
 
-    /** Whether clients only add to the object, and every read has such a sum. If not, a search may still find one. */
+    /** Whether clients only add to the object, and some choice of additions gives the sum of each read. If not, a search may still find one. */
     static boolean explainReads(History object) {
         List<Operation> additions = object.operations().stream()
                 .filter(Operation::mayChange)
@@ -66,10 +64,11 @@ final class OwnAdditions {
                         .filter(steps ->
                                 steps.stream().anyMatch(step -> step.operation().isRead()))
                         .allMatch(steps ->
-                                readsKeepUp(steps) && new OwnAdditions().explain(steps, additions));
+                                noReadFallsBehind(steps) && new OwnAdditions().hasPossibleSums(steps, additions));
     }
 
-    private static boolean readsKeepUp(List<SessionStep> session) {
+    /** Other clients' additions may make up for a lost one. So no read may have an older version, or a smaller sum, than its client got for an addition. */
+    private static boolean noReadFallsBehind(List<SessionStep> session) {
         Version newest = Version.NONE;
         long greatest = Long.MIN_VALUE;
         for (SessionStep step : session) {
@@ -90,7 +89,8 @@ final class OwnAdditions {
         return true;
     }
 
-    private boolean explain(List<SessionStep> session, List<Operation> smallestFirst) {
+    /** Follows one client's steps. An addition is optional from its beginning, and due for the reads that begin after its answer. */
+    private boolean hasPossibleSums(List<SessionStep> session, List<Operation> smallestFirst) {
         for (Operation other : smallestFirst) {
             if (other.process() == Operation.BEFORE_ALL) {
                 acknowledged = acknowledged.plus(Operations.delta(other), false);
@@ -98,22 +98,22 @@ final class OwnAdditions {
                 addOptional(Operations.delta(other));
             }
         }
-        Map<Integer, Sums> dueFor = new LinkedHashMap<>();
-        BitSet small = new BitSet();
+        Map<Integer, Sums> acknowledgedBeforeRead = new LinkedHashMap<>();
+        BitSet gapless = new BitSet();
         for (SessionStep step : session) {
             Operation operation = step.operation();
             long delta = operation.mayChange() ? Operations.delta(operation) : 0;
             if (operation.isRead() && !step.answer()) {
-                dueFor.put(step.place(), acknowledged);
+                acknowledgedBeforeRead.put(step.place(), acknowledged);
             } else if (operation.isRead()) {
                 if (!isPossibleSum(
-                        operation.value(), Objects.requireNonNull(dueFor.remove(step.place())))) {
+                        operation.value(), Objects.requireNonNull(acknowledgedBeforeRead.remove(step.place())))) {
                     return false;
                 }
             } else if (operation.mayChange() && step.answer()) {
-                acknowledged = acknowledged.plus(delta, small.get(step.place()));
+                acknowledged = acknowledged.plus(delta, gapless.get(step.place()));
             } else if (operation.mayChange() && operation.ok()) {
-                small.set(step.place(), leavesNoGap(delta));
+                gapless.set(step.place(), leavesNoGap(delta));
                 invoked = invoked.plus(delta, leavesNoGap(delta));
             } else {
                 addOptional(delta);

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Section 2.2: in phase 1 a proposer finds out which value it may propose, and in phase 2 it
+ * Paxos Made Simple, section 2.2: in phase 1 a proposer finds out which value it may propose, and in phase 2 it
  * proposes this value. Its {@link Policy} decides when to begin, and what to do after each phase.
  */
 final class Proposer {

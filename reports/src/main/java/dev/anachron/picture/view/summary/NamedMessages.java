@@ -43,7 +43,7 @@ record NamedMessages(KeyEvents keyEvents) {
         return switch (claim) {
             case Path.Messages some ->
                 some.to().stream()
-                        .flatMap(receiver -> first(some, receiver).stream())
+                        .flatMap(receiver -> firstTo(some, receiver).stream())
                         .map(arrow -> new Named(arrow, name(arrow), fate(arrow, some.end())));
             case Path.Refused refused ->
                 keyEvents.messages().firstRefused(refused).stream()
@@ -55,7 +55,7 @@ record NamedMessages(KeyEvents keyEvents) {
             case EventClaim.Outdated outdated ->
                 delivery(outdated.message())
                         .map(arrow -> new Named(
-                                arrow, "outdated " + arrow.message().type(), takes(arrow)));
+                                arrow, "outdated " + arrow.message().type(), delayPhrase(arrow)));
             case ConsensusClaim.Miscounted miscounted ->
                 delivery(miscounted.reply())
                         .map(arrow -> new Named(arrow, name(arrow), "is wrongly counted"));
@@ -81,8 +81,8 @@ record NamedMessages(KeyEvents keyEvents) {
         return keyEvents.messages().delivery(delivered.number()).stream();
     }
 
-    /** Of the messages that a claim counts, one to each receiver is drawn. */
-    private Optional<Arrow> first(Path.Messages some, NodeId receiver) {
+    /** The first of a claim's messages that went to this receiver. A picture shows only that one. */
+    private Optional<Arrow> firstTo(Path.Messages some, NodeId receiver) {
         boolean lost = List.of(Path.End.LOST, Path.End.RECEIVER_DOWN, Path.End.QUEUE_FULL)
                 .contains(some.end());
         return log().sentBetween(some.atNanos(), some.untilNanos())
@@ -119,11 +119,11 @@ record NamedMessages(KeyEvents keyEvents) {
                 .orElse(Captions.brief(message.message().type()));
     }
 
-    /** Heartbeats and invalidations also name a version, but come later or lack its value. */
+    /** Whether the message carries the change. Heartbeats mention its version, too, so a copy also has its value, or is the leader's first mention to that node. */
     private boolean isCopy(Arrow message, ReplicationClaim.Made made) {
-        Predicate<Arrow> names = arrow ->
+        Predicate<Arrow> mentionsVersion = arrow ->
                 DescriptionSearch.saysVersion(arrow.message(), made.change().version());
-        if (!names.test(message)) {
+        if (!mentionsVersion.test(message)) {
             return false;
         }
         return made.noted().fact() instanceof Fact.Written written
@@ -131,15 +131,15 @@ record NamedMessages(KeyEvents keyEvents) {
                 : message.sent().from().equals(made.noted().node())
                         && log().sentBetween(0, message.sentNanos() - 1)
                                 .filter(arrow -> arrow.to().equals(message.to()))
-                                .noneMatch(names);
+                                .noneMatch(mentionsVersion);
     }
 
     private static String fate(Arrow message, Path.End end) {
         return switch (end) {
-            case HELD -> "is held" + length(message);
-            case RECEIVER_PAUSED, QUEUED, BEHIND_DISK -> "waits" + length(message);
+            case HELD -> "is held" + waitPhrase(message);
+            case RECEIVER_PAUSED, QUEUED, BEHIND_DISK -> "waits" + waitPhrase(message);
             case IGNORED -> "is ignored";
-            default -> message.lost() ? "is lost" : takes(message);
+            default -> message.lost() ? "is lost" : delayPhrase(message);
         };
     }
 
@@ -151,15 +151,15 @@ record NamedMessages(KeyEvents keyEvents) {
             case HELD -> fate(message, Path.End.HELD);
             case DUPLICATED -> "is duplicated";
             case ALTERED -> "is altered";
-            default -> takes(message);
+            default -> delayPhrase(message);
         };
     }
 
-    private static String takes(Arrow message) {
+    private static String delayPhrase(Arrow message) {
         return message.came() ? "takes " + SimTime.length(nanos(message)) : "is still under way";
     }
 
-    private static String length(Arrow message) {
+    private static String waitPhrase(Arrow message) {
         return message.came() ? " for " + SimTime.length(nanos(message)) : "";
     }
 
