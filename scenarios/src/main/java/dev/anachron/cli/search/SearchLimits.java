@@ -63,7 +63,10 @@ record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
             throws IOException {
         try (TraceStores stores = TraceStores.temporary()) {
             RunResult result = new BoundedRun(
-                            variant.setup(), scenario.seed(), PLAIN_RUN_LIMITS, new VariantPromises(variant))
+                            variant.setup(),
+                            scenario.seed(),
+                            PLAIN_RUN_LIMITS,
+                            new VariantPromises(variant))
                     .run(Recording.whole(stores));
             return Optional.ofNullable(result.judged())
                     .map(run -> Stream.concat(

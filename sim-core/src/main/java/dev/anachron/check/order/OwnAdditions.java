@@ -63,8 +63,8 @@ final class OwnAdditions {
                 && SessionStep.byClient(object.operations()).values().stream()
                         .filter(steps ->
                                 steps.stream().anyMatch(step -> step.operation().isRead()))
-                        .allMatch(steps ->
-                                noReadFallsBehind(steps) && new OwnAdditions().hasPossibleSums(steps, additions));
+                        .allMatch(steps -> noReadFallsBehind(steps)
+                                && new OwnAdditions().hasPossibleSums(steps, additions));
     }
 
     /** Other clients' additions may make up for a lost one. So no read may have an older version, or a smaller sum, than its client got for an addition. */
@@ -107,7 +107,8 @@ final class OwnAdditions {
                 acknowledgedBeforeRead.put(step.place(), acknowledged);
             } else if (operation.isRead()) {
                 if (!isPossibleSum(
-                        operation.value(), Objects.requireNonNull(acknowledgedBeforeRead.remove(step.place())))) {
+                        operation.value(),
+                        Objects.requireNonNull(acknowledgedBeforeRead.remove(step.place())))) {
                     return false;
                 }
             } else if (operation.mayChange() && step.answer()) {
