@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One variant with its run, verdicts, measures and checked expectations: the input of every report.
- * It is immutable; the {@code with} methods add what later runs showed.
+ * This record is immutable; the {@code with} methods add what later runs showed.
  *
  * @param variant the variant
  * @param run the variant's run

@@ -125,7 +125,7 @@ final class Growth {
             }
         }
 
-        /** It keeps nothing. */
+        /** This store keeps nothing. */
         @Override
         public Events events() {
             return TraceStore.inMemory().events();

@@ -66,7 +66,7 @@ record Mistake(
         return Stream.concat(
                         Stream.of(settings.split(", ", -1)),
                         Stream.of(isCorrect() || clients.contains("BUG") ? "" : bugs()))
-                .filter(one -> !one.isEmpty())
+                .filter(part -> !part.isEmpty())
                 .toList();
     }
 

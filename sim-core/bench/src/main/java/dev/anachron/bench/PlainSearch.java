@@ -24,7 +24,7 @@ final class PlainSearch {
     enum Answer {
         LEGAL,
         ILLEGAL,
-        /** It would have had to remember too much. */
+        /** The search would have had to remember too much. */
         GAVE_UP
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds all reads of one object whose answer is older than one that their client had read before.
- * It needs no versions. A change explains a read only if it began before the read ended. This uses
+ * The check needs no versions. A change explains a read only if it began before the read ended. This uses
  * real time, so it only counts the reads of a history that is already known to violate monotonic
  * reads.
  */

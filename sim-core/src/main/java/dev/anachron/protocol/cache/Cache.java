@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cache node. It answers reads from its copies until their time to live ends, and then fetches
  * them again. Invalidations from the origin and gossip between caches can replace a copy earlier.
- * It keeps nothing on disk.
+ * The cache keeps nothing on disk.
  */
 final class Cache implements Node {
     private final NodeContext context;

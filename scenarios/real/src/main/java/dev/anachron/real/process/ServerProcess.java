@@ -64,7 +64,7 @@ public final class ServerProcess {
         Process current = process;
         return current != null
                 && (withChildren ? family() : List.of(current.toHandle()))
-                        .stream().anyMatch(one -> Sockets.has(one, inode));
+                        .stream().anyMatch(owner -> Sockets.has(owner, inode));
     }
 
     /** The parent stops first, so that it starts no further child. */

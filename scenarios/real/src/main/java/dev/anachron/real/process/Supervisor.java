@@ -99,7 +99,8 @@ public final class Supervisor implements AutoCloseable {
         if (ended) {
             return;
         }
-        String pids = processes.stream().map(one -> " " + one.pid()).collect(Collectors.joining());
+        String pids =
+                processes.stream().map(child -> " " + child.pid()).collect(Collectors.joining());
         try {
             shell.getOutputStream().write((word + pids + "\n").getBytes(StandardCharsets.UTF_8));
             shell.getOutputStream().flush();

@@ -61,7 +61,7 @@ public final class RealCluster implements AutoCloseable {
         while (deadline - System.nanoTime() > 0) {
             requireAlive();
             try {
-                if (servers.values().stream().allMatch(one -> one.process.isListening())
+                if (servers.values().stream().allMatch(member -> member.process.isListening())
                         && readiness.isReached()) {
                     return;
                 }

@@ -53,7 +53,7 @@ final class SqlTransaction {
                 .distinct()
                 .filter(key -> !initially(setup).equals(Value.NIL))
                 .filter(key -> statements.stream()
-                        .noneMatch(one -> one instanceof Statement.ReadAll all
+                        .noneMatch(other -> other instanceof Statement.ReadAll all
                                 && key.startsWith(all.beginning())))
                 .toList();
     }

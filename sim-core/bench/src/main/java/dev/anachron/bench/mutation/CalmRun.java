@@ -39,7 +39,7 @@ final class CalmRun {
 
     private static boolean servesReadsAndWrites(Run run) {
         List<Operation> late = run.history().operations().stream()
-                .filter(one -> one.ok() && one.returnedNanos() > NANOS / 2)
+                .filter(call -> call.ok() && call.returnedNanos() > NANOS / 2)
                 .toList();
         return late.stream().anyMatch(Operation::isRead)
                 && !late.stream().allMatch(Operation::isRead);

@@ -91,6 +91,7 @@ final class MutantFinder {
     /** The compiler does not let an author forget to assign such a field. */
     private boolean isFinal(String field) {
         return type.fields.stream()
-                .anyMatch(one -> one.name.equals(field) && (one.access & Opcodes.ACC_FINAL) != 0);
+                .anyMatch(member ->
+                        member.name.equals(field) && (member.access & Opcodes.ACC_FINAL) != 0);
     }
 }

@@ -18,7 +18,7 @@ final class MutantLoader extends ClassLoader {
     /** Replaces the protocol for the whole process, so that no scenario that is read again gets the correct one. */
     static void install(Job job) throws ReflectiveOperationException {
         Protocol before = Protocols.known().stream()
-                .filter(one -> one.name().equals(job.scenario().protocol()))
+                .filter(known -> known.name().equals(job.scenario().protocol()))
                 .findFirst()
                 .orElseThrow();
         Protocols.remove(before);

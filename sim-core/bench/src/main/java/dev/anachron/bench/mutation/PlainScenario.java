@@ -19,7 +19,7 @@ record PlainScenario(String protocol, String settings, String clients) implement
 
     String text() {
         List<String> given =
-                Stream.of(settings, clients).filter(one -> !one.isEmpty()).toList();
+                Stream.of(settings, clients).filter(part -> !part.isEmpty()).toList();
         return given.isEmpty() ? "default" : String.join(", ", given);
     }
 }

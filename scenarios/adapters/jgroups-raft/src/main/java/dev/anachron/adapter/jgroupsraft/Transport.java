@@ -81,7 +81,8 @@ final class Transport extends Protocol {
 
     private Connection connection(Member peer) {
         return connections.computeIfAbsent(
-                peer, key -> new Connection(self, peer, one -> network.accept(peer.node(), one)));
+                peer,
+                key -> new Connection(self, peer, packet -> network.accept(peer.node(), packet)));
     }
 
     @Override

@@ -16,7 +16,7 @@ final class Internals {
     static <T> KafkaRaftClient<T> newClient(List<Object> arguments) {
         try {
             Constructor<?> constructor = Stream.of(KafkaRaftClient.class.getDeclaredConstructors())
-                    .filter(one -> one.getParameterCount() == arguments.size())
+                    .filter(method -> method.getParameterCount() == arguments.size())
                     .findAny()
                     .orElseThrow(NoSuchMethodException::new);
             constructor.setAccessible(true);
