@@ -47,9 +47,7 @@
     <test.java>-XX:+UseSerialGC -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -Djava.awt.headless=true</test.java>
     <!-- Short tests end before that compiler pays at all. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</test.compiler>
-    <!-- So do most slow ones; .ci/run empties this for the long ones. -->
-    <slow.compiler>${test.compiler}</slow.compiler>
-    <!-- `mvn test` runs the tests without a tag, and `verify` then all that are not omitted. CONTRIBUTING.md has the tags. -->
+    <!-- `mvn test` runs the tests without a tag, and `verify` then those whose tags are not omitted. CONTRIBUTING.md has the tags. -->
     <tags.quick>none()</tags.quick>
     <tags.omitted>package,long</tags.omitted>
 
@@ -499,14 +497,13 @@
               </configuration>
             </execution>
             <execution>
-              <id>slow</id>
+              <id>tagged</id>
               <phase>integration-test</phase>
               <goals>
                 <goal>test</goal>
               </goals>
               <configuration>
                 <groups>any()</groups>
-                <argLine>${test.java} ${slow.compiler}</argLine>
               </configuration>
             </execution>
           </executions>

@@ -297,12 +297,12 @@
         </executions>
       </plugin>
 
-      <!-- Tests named *IT need the runnable jar, so they are among the slow ones, which run after it is packed. -->
+      <!-- Tests named *IT need the runnable jar, so they have a tag. Such tests run after it is packed. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
-            <id>slow</id>
+            <id>tagged</id>
             <configuration>
               <systemPropertyVariables>
                 <anachron.jar>${project.build.directory}/anachron.jar</anachron.jar>

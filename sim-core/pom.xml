@@ -16,8 +16,6 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- Its slow tests are tight loops, for which the optimising compiler pays. -->
-    <slow.compiler/>
   </properties>
 
   <dependencies>

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The stories of wrong reads, lost writes, duplicates and divergence are true, name the mechanism, and can be drawn. */
-@Tag("slow")
+@Tag("long")
 class CopyCasesTest {
 
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/copies");

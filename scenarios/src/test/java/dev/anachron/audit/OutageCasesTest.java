@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Outages, slow operations and elections: the cause in the answer, and what the story must and must not say. */
-@Tag("slow")
+@Tag("long")
 class OutageCasesTest {
 
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/outages");

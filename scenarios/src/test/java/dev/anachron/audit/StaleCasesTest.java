@@ -21,12 +21,14 @@ import dev.anachron.run.Runs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads of values that merge, with the staleness that a reader can work out from the file. */
+@Tag("long")
 class StaleCasesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/stale");
 

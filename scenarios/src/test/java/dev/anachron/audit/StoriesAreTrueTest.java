@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What a story says is so, and so is what follows it about other runs. {@code -Danachron.stories=2000}
  * audits that many generated runs with a story, and every scenario of the catalogue.
  */
-@Tag("slow")
+@Tag("long")
 class StoriesAreTrueTest {
 
     private static final int RUNS = Integer.getInteger("anachron.stories", 160);
@@ -113,7 +113,6 @@ class StoriesAreTrueTest {
 
     private int runs;
 
-    @Tag("long")
     @Test
     void ofGeneratedRuns() throws InvalidScenarioException {
         int refused = 0;

@@ -26,13 +26,11 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The stories of transactions are true, name their mechanism, and are drawn without overlaps. */
-@Tag("slow")
 class TransactionStoriesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/transactions");
 

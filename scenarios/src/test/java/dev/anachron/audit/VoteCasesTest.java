@@ -18,13 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The auditors accept the stories of lost rounds, late votes and refusals. */
-@Tag("slow")
 class VoteCasesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/shown");
 

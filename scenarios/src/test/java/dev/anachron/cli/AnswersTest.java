@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Small scenarios whose right answers follow from their scripts; they expect these answers. */
-@Tag("slow")
+@Tag("long")
 class AnswersTest {
     private static final Path SCENARIOS = Path.of("src/test/resources/dev/anachron/cli/answers");
 

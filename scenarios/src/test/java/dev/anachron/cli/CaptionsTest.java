@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Notes of a scenario's author on single moments, and values that are texts. */
-@Tag("slow")
+@Tag("long")
 class CaptionsTest {
     private static final String YAML = """
             name: told

@@ -5,14 +5,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** {@code docs/reference/commands.md} is made from the commands' own help. */
-@Tag("slow")
 class CommandsReferenceTest {
     /** What every command has. */
     private static final List<String> COMMON = List.of("--help", "--version", "--debug", "--with");

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The two scenarios that the README begins with. {@code -Danachron.seeds=50} tries more seeds. */
-@Tag("slow")
+@Tag("long")
 class FirstScenariosTest {
     @TempDir
     Path folder;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What people do first: unpack a package or clone the sources, and start the script. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("slow")
+@Tag("long")
 @Sample.OneTestIn(4)
 class InstalledIT {
     private static final Path PACKAGE = Path.of(System.getProperty("anachron.package", ""));
@@ -152,7 +152,6 @@ class InstalledIT {
     }
 
     /** With the jar of this build, since a build of its own takes a minute. */
-    @Tag("long")
     @Test
     void theReadmesCommandsWorkInAFreshClone() throws Exception {
         Path sources = Path.of("..").toRealPath();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The programs that run a scenario from Java print what the manual states. */
-@Tag("slow")
+@Tag("long")
 class JavaGuideTest {
     @Test
     void theProgramCountsTheStaleReadsOfTheReadme(@TempDir Path folder) throws Exception {
@@ -33,7 +33,6 @@ class JavaGuideTest {
 
     /** It needs Python. */
     @Test
-    @Tag("long")
     void theExampleCountsTheMessagesOfAProgram(@TempDir Path folder) throws Exception {
         Path examples = Path.of("../docs/examples");
         String program = Files.readString(examples.resolve("Messages.java"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The options with which the script starts Java. A stand-in for Java prints them. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("slow")
+@Tag("long")
 class JavaOptionsTest {
     /** Gives the archive of a run the name that the script looks for. */
     private static final String PREPARE = """

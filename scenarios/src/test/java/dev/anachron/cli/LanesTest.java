@@ -65,7 +65,7 @@ class LanesTest {
                 .containsSubsequence("bob", "n9", "network cut", "n1", "ann");
     }
 
-    @Tag("slow")
+    @Tag("long")
     @Test
     void theClientOfTheMajorityIsOnItsSide() throws Exception {
         assertThat(names(picture(source("cap-partition"))))
@@ -130,7 +130,7 @@ class LanesTest {
         assertThat(LabelJudge.problems("slide", slide)).isEmpty();
     }
 
-    @Tag("slow")
+    @Tag("long")
     @Test
     void aStoredResultGivesTheSameSlide(@TempDir Path folder) throws IOException {
         String file = Files.writeString(

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code run} prints one screen, from which no harm or price is missing. {@code -Danachron.screens=500} tries more scenarios. */
-@Tag("slow")
+@Tag("long")
 class OneScreenTest {
     private static final String RAFT = """
             question: What does it cost?

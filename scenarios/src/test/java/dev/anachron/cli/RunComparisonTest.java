@@ -150,7 +150,7 @@ class RunComparisonTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theChartIsDrawnOnRequestWithoutANewRun() throws Exception {
         Path out = folder.resolve("out");
         Ran.of("run", file(""), "--out", out.toString());

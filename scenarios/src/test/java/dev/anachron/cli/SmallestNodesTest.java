@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The smallest nodes of the guide are complete: each runs without a needless note. */
-@Tag("slow")
+@Tag("long")
 class SmallestNodesTest {
     private static final Path EXAMPLES = Path.of("../docs/examples");
 

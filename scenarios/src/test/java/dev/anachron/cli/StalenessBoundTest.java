@@ -6,12 +6,10 @@ import dev.anachron.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bound on staleness is met if reads were made and none was stale. */
-@Tag("slow")
 class StalenessBoundTest {
     private static final String SCENARIO = """
             name: fresh-cache

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pictures of states, elections and staleness say nothing false, and drop nothing. */
-@Tag("slow")
+@Tag("long")
 class StateSlidesTest {
     private static final String CONCURRENT = """
                 duration: 1s

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What commands print; {@link EveryScenarioTest} has what {@code run --details} prints for each scenario of the catalogue.
  * {@link Transcripts} says how to rewrite the texts.
  */
-@Tag("slow")
+@Tag("long")
 class TranscriptsTest {
     private static final String HISTORIES = "src/test/resources/dev/anachron/histories/good/";
     /** Words of the commands below that stand for a path in the test's own folder. */

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code %NAMES%} before it reads a line or a block: a folder such as {@code anachron-main (1)} then ends a
  * block, and {@code %NAME:a=b%} leaves {@code a=b} when there is no NAME.
  */
-@Tag("slow")
 class WindowsLauncherTest {
     private static final Path LAUNCHER = Path.of("../anachron.cmd");
     /** A variable, an argument, or a loop's variable, with the changes that are asked for. */

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A stored run differs from a new one after a protocol or a checker was corrected. Here a change to
  * the stored scenario or verdict has that effect.
  */
-@Tag("slow")
 class CorrectedRunsTest {
     private static final String SCENARIO = """
             name: corrected

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the program of that time: scenarios, a result, a sweep, a kept test. When a format changes, add a folder. Its
  * scenarios are a sample with every word that the earlier ones lack.
  */
-@Tag("slow")
+@Tag("long")
 class FormatsTest {
     /** These asked a system what its model answered wrongly, so the line to correct is named. */
     private static final Map<String, String> REFUSED = Map.of(

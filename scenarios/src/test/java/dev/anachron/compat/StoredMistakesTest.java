@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Release e5b532b stored a result, a test and an unfinished sweep of a scenario with every mistake
  * that later releases report. All of them open.
  */
-@Tag("slow")
+@Tag("long")
 class StoredMistakesTest {
     @TempDir
     private Path folder;

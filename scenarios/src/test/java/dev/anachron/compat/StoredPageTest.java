@@ -9,14 +9,12 @@ import dev.anachron.load.Source;
 import dev.anachron.result.JsonTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** A page can run its scenario again. In a result of format 1, a rate meant closed arrivals. */
-@Tag("slow")
 class StoredPageTest {
     @TempDir
     private Path folder;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * The page on bug switches is made from the switches and from the scenarios that set them. The transcripts of these
  * scenarios show that the expectations named there are met.
  */
-@Tag("slow")
+@Tag("long")
 class BugsReferenceTest {
     private static final List<Scenario> SCENARIOS = new ArrayList<>();
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/reference/catalogue.md} is made from the catalogues that the program itself uses. */
-@Tag("slow")
+@Tag("long")
 class CatalogueReferenceTest {
     /** Of one number there are several: its largest value, its mean, its percentiles. */
     private static final Pattern STATISTIC = Pattern.compile("(.+)\\.(max|mean|p\\d+)");

@@ -16,11 +16,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/reference/isolation.md}: each anomaly is tried at each isolation level, as Hermitage does with databases. */
-@Tag("slow")
 class IsolationReferenceTest {
     private static final String YAML = """
             name: tried

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The manual's Java compiles and runs, and uses only the types in the table "The public API". */
-@Tag("slow")
+@Tag("long")
 class JavaExamplesTest {
     private static final Path DOCS = Path.of("../docs");
     private static final String PREFIX = "dev.anachron.";

@@ -14,11 +14,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The manual as sites and packages have it. */
-@Tag("slow")
 class ManualTest {
     private static final ManualSources SOURCES = ManualSources.shipped();
     private static final Map<String, String> MANUAL = rendered(SOURCES);

@@ -18,11 +18,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/reference/promises.md} is made from what the protocols state. */
-@Tag("slow")
 class PromisesReferenceTest {
     private static final String HEAD = """
         # What each protocol promises

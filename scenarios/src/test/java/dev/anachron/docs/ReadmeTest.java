@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The links of the README and its pages work in the repository. */
-@Tag("slow")
 class ReadmeTest {
     private static String read(Path file) {
         try {

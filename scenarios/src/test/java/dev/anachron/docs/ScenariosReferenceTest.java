@@ -11,11 +11,9 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/reference/scenarios.md} lists the scenarios that come with the program, by their folders. */
-@Tag("slow")
 class ScenariosReferenceTest {
     private static final Path CATALOGUE = Path.of("catalogue");
 

@@ -14,14 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The commands on the page about textbooks. {@code EveryScenarioTest} runs the variants that they name. */
-@Tag("slow")
 class TextbooksTest {
     private static final Path PAGE = Path.of("../docs/reference/textbooks.md");
     private static final Pattern COMMAND =

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The value in a film is the one that the node holds, and that a read of its copy returns. */
-@Tag("slow")
+@Tag("long")
 class DrawnValuesTest {
     private static final int SCENARIOS = 150;
     private static final int MOMENTS = 8;

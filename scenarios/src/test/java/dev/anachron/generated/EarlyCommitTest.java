@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A planted Raft leader handles acknowledgements during its flush, and so counts a copy that is not on its disk. */
-@Tag("slow")
+@Tag("long")
 class EarlyCommitTest {
     private static final String NAME = "early-commit";
     private static final Protocol RAFT = new RaftProtocol();

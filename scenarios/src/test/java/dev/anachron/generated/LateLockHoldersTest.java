@@ -9,11 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holders of a lock that retry and give up, which the general generator rarely draws. */
-@Tag("slow")
 class LateLockHoldersTest {
     @Test
     void lostUpdatesAndRefusedWritesAreCountedExactly() throws InvalidScenarioException {

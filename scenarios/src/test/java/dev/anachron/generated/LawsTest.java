@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The same experiment gives the same result. {@code -Danachron.laws=1000} tests each law on that many scenarios. */
-@Tag("slow")
+@Tag("long")
 class LawsTest {
     private static final int SCENARIOS =
             Integer.getInteger("anachron.laws", Sample.isExhaustive() ? 1000 : 30);

@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Vector clocks ignore time, so the staleness of their reads must, too. */
+@Tag("long")
 class SiblingsIgnoreClocksTest {
     private static final List<Object> SIDES = List.of(
             map("name", "c1", "sees", "n1"),

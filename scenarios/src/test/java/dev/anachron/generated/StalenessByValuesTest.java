@@ -16,9 +16,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterProperty;
 
 /** Short scripts on every data type, with weak reads and wrong clocks: no stale read is missed, and none is invented. */
+@Tag("long")
 class StalenessByValuesTest {
     private static final List<Map<String, Object>> STORES = List.of(
             quorum("last-write-wins"),

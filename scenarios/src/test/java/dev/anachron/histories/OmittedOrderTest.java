@@ -17,13 +17,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Without invocations or processes a verdict may become undecided, but never another one. */
-@Tag("slow")
 class OmittedOrderTest {
     @TempDir
     private Path folder;

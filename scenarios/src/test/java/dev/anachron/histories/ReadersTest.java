@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any text gives a history or messages with their places, and what we write reads back equal. */
-@Tag("slow")
-@net.jqwik.api.Tag("slow")
+@Tag("long")
+@net.jqwik.api.Tag("long")
 class ReadersTest {
     private static final String SEED = "20261226";
 

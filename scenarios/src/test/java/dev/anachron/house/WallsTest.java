@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who may see whom: the floors that ARCHITECTURE.md shows. */
-@Tag("slow")
+@Tag("long")
 class WallsTest {
     private static final String[] SIM_CORE = packages(
             "base guest spi protocol network storage history trace client workload fault check scenario"

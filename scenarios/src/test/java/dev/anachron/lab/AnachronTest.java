@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests as users write them, of a protocol with a mistake that a setting takes out or puts in. */
-@Tag("slow")
+@Tag("long")
 class AnachronTest {
     private static Trial pair(String earlyAck) {
         return Anachron.cluster(new Pair(), 2)

@@ -11,10 +11,8 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Timer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class UnearnedPassTest {
     private record Spin() implements Timer {
         @Override

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A request may take 150 ms longer than network and disks normally need for its answer. */
-@Tag("slow")
+@Tag("long")
 class AllowanceTest {
     private static final String RAFT = "election-timeout: 2s..3s, preferred-starts: true";
 

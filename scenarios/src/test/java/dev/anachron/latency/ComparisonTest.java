@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A sweep delivers one table of variants, clients and phases, and answers its question from it. */
-@Tag("slow")
+@Tag("long")
 class ComparisonTest {
     private static final int SEEDS = 3;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
+@Tag("long")
 class GroupCommitTest {
     private static Experiment writers(String cluster, String settings, int clients, String faults)
             throws Exception {

@@ -111,7 +111,7 @@ class OneMeaningTest {
         return IntStream.rangeClosed(1, 24);
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("seeds")
     void expectationsFilesAndTheHistoryAgree(int seed) throws IOException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The short output of a sweep keeps every harm, and blames no setting that others equal. */
-@Tag("slow")
+@Tag("long")
 class SweepHarmsTest {
     private static final String RAFT = """
             duration: 4s

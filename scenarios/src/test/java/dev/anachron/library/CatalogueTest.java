@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every scenario that comes with the program can be used, as a whole and in parts. */
-@Tag("slow")
+@Tag("long")
 class CatalogueTest {
     private static final Library LIBRARY = new Library();
 

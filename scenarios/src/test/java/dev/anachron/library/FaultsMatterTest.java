@@ -11,12 +11,10 @@ import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A newcomer takes a fault for the cause. So without it, the variant must not do what it is there to show. */
-@Tag("slow")
 class FaultsMatterTest {
     @ParameterizedTest(name = "{0}, {1}: fault {2}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -7,12 +7,10 @@ import dev.anachron.load.Source;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scenarios by name and by path, and what is said when there is none. */
-@Tag("slow")
 class LibraryTest {
     @TempDir
     private Path folder;

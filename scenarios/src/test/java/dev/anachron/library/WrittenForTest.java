@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * does not show the text. After changing a set-up, read the text again and run this with {@code
  * -Danachron.golden=rewrite}.
  */
-@Tag("slow")
 class WrittenForTest {
     @Test
     void theTextOfEachScenarioIsTiedToItsSetUps() throws Exception {

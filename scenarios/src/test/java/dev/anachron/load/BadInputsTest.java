@@ -8,12 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The table of bad inputs, {@code bad-inputs.txt}: each with all that is said of it. */
-@Tag("slow")
 class BadInputsTest {
     private static final Path FOLDER = Path.of("src/test/resources/dev/anachron/load");
 

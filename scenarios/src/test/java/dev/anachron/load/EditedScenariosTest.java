@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A student's first edit is to delete the faults. */
-@Tag("slow")
+@Tag("long")
 class EditedScenariosTest {
     private static final Pattern FAULTS = Pattern.compile("(?m)^faults:.*\n(?:[ #].*\n)*");
 

@@ -10,12 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The table {@code guesses.txt}: scenarios as a new user writes them, with the real protocols. */
-@Tag("slow")
 class FieldTermsTest {
     @TestFactory
     List<DynamicTest> eachGuessGetsItsHint() throws IOException {

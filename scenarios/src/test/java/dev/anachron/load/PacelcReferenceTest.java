@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * {@code docs/reference/pacelc.md} is measured in the scenario {@code pacelc-card}.
  * {@code -Danachron.golden=rewrite} rewrites it.
  */
-@Tag("slow")
+@Tag("long")
 class PacelcReferenceTest {
 
     /** When the clients at c are cut off, and a message from another site takes this long at least. */

@@ -23,10 +23,8 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 
 /** Any text gives a value or a message with its place, and what we write reads back equal. */
-@Tag("slow")
 class ReaderPropertiesTest {
     private static final String SEED = "20261226";
     private static final SourcePosition HERE = SourcePosition.option("");

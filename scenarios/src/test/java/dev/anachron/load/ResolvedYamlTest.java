@@ -21,14 +21,11 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is written beside a result makes the same scenario again. */
-@Tag("slow")
-@net.jqwik.api.Tag("slow")
 class ResolvedYamlTest {
     private static final SourcePosition PLACE = SourcePosition.option("test");
 

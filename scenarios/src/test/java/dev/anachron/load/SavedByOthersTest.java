@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A scenario and its measured latencies, written again as editors, spreadsheets, web pages and word processors
  * do: each gives the same scenario.
  */
-@Tag("slow")
 class SavedByOthersTest {
     private static final String LATENCIES = "1.8ms\n2ms\n41.25ms\n";
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each isolation level of a system, by the system's own name, keeps what its documentation promises and no more. */
-@Tag("slow")
+@Tag("long")
 class SystemIsolationTest {
     private static final String YAML = """
             name: by-name

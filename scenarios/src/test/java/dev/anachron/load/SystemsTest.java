@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every system, with each of its levels and of its own settings, runs and serves its clients. */
-@Tag("slow")
+@Tag("long")
 class SystemsTest {
     private static final List<String> SYSTEMS = SystemProfile.NAMES;
     private static final SourcePosition HERE = SourcePosition.option("here");

@@ -13,13 +13,11 @@ import dev.anachron.picture.model.Text;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is bold above the halves of a user's pair, and what is grey. */
-@Tag("slow")
 class HeadingsTest {
     private static final String ARROWS = "arrows: [ann 100ms, ben 200ms]";
     private static final String MORE_READERS = "cluster.settings.read-quorum: 2";

@@ -12,12 +12,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An "add to cart" is never lost (Dynamo, section 4.4), under random partitions and crashes. */
-@Tag("slow")
 class CartsKeepAdditionsTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5", "n6");
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The sentences beside an answer: what the profile leaves out, and why the question was not tested. */
-@Tag("slow")
+@Tag("long")
 class CaveatsTest {
     @TempDir
     private Path folder;

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Claims of the course texts, each written as a newcomer would. */
-@Tag("slow")
+@Tag("long")
 class ClaimsTest {
     static List<Path> claims() throws IOException {
         try (Stream<Path> files = Files.list(Case.FOLDER.resolve("claims"))) {

@@ -11,6 +11,7 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.report.Judged;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The profile against Microsoft's pages "Consistency levels" and "Reliability in Azure Cosmos DB". */
+@Tag("long")
 class CosmosDbTest {
     private static final List<String> LEVELS =
             List.of("Strong", "BoundedStaleness", "Session", "ConsistentPrefix", "Eventual");

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each setting that cures something is off and on in its plainest scenario, at several distances and sizes. */
-@Tag("slow")
+@Tag("long")
 class EveryRemedyHelpsTest {
     /**
      * The columns: a scenario of {@code remedies.yaml}; what is set without the remedy; what is set with it; a measure or

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Before a fault and again after it, a store answers every request and keeps its leader, and its weak reads are no older than
  * its delays and intervals allow. In between, no read falls behind the state at the start of the fault.
  */
-@Tag("slow")
+@Tag("long")
 class EveryStoreRecoversTest {
     /**
      * The columns after the cluster: its weak level ("-" for none, "bank" for transactions); the interval after which a

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Profiles against their systems' documents, and against Cassandra 5.0.9 with the defaults of Java driver 4.19.4. */
-@Tag("slow")
+@Tag("long")
 class EverydayQuestionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"one-replica-down", "cosmos-own-write", "refusal-waits", "far-replica"})

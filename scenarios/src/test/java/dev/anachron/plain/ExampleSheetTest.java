@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The lines of {@code help validate} do what their comments say, beside the sheet's own writer and reader. */
-@Tag("slow")
+@Tag("long")
 class ExampleSheetTest {
     private static String line(String part) {
         return ExampleSheet.lines().stream()

@@ -8,13 +8,11 @@ import dev.anachron.engine.Run;
 import dev.anachron.fault.Targets;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Span;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plain spellings of faults, each with the range that follows from the fault. */
-@Tag("slow")
 class KnownFaultsTest {
     private static final String RAFT = """
             duration: 5s

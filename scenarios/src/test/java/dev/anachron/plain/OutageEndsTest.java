@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.ObjectMapper;
 
 /** An outage lasts as long as its requests show that the store did not serve. */
-@Tag("slow")
+@Tag("long")
 class OutageEndsTest {
     private static final String DEAD_KEYS = """
             duration: 12s

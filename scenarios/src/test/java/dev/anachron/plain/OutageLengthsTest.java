@@ -10,14 +10,12 @@ import dev.anachron.check.measure.Outages;
 import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.engine.Run;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each range follows from the fault, with room for a timeout and a pause of the client. It holds for closed and open clients. */
-@Tag("slow")
 class OutageLengthsTest {
     private static Dossier run(
             String cluster, String client, String faults, String more, String arrivals, long seed)

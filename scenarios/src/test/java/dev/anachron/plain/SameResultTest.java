@@ -13,14 +13,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Results do not depend on things that should not matter. {@code LawsTest} tests that on generated scenarios. */
-@Tag("slow")
 class SameResultTest {
     private static final String RANDOM_CRASH = """
         duration: 4s

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Outcome;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Five servers become three during a partition, so that each side is a majority of one configuration. */
-@Tag("slow")
 class ShrinkingClusterTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

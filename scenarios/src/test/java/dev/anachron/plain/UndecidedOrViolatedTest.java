@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Neither patience nor a search's budget makes a violation, and ordinary runs are decided. */
-@Tag("slow")
+@Tag("long")
 class UndecidedOrViolatedTest {
     private static final String CAS = "{ register: { cas: 30%, deletes: 10% } }";
 

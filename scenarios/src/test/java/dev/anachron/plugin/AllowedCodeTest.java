@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Java that a student may write. None of it runs here. */
-@Tag("slow")
+@Tag("long")
 class AllowedCodeTest {
     private static final String IMPORTS = "import java.io.*; import java.util.*;"
             + " import java.util.concurrent.*; import java.util.stream.*;\n";

@@ -7,12 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An answer compares like with like, and a heading denies the faults that did not happen. */
-@Tag("slow")
 class ContrastsTest {
     private static final String RAFT = """
             duration: 6s

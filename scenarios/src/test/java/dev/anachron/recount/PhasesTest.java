@@ -21,14 +21,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each fault has its phase, and a variant without faults is a control, whichever part of the scenario runs. */
-@Tag("slow")
 class PhasesTest {
     private static final String CLUSTER = """
             name: e

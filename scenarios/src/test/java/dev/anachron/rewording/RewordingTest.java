@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** No code reads a sentence: with other labels, verdicts, numbers and the shapes in pictures stay the same. */
-@Tag("slow")
+@Tag("long")
 class RewordingTest {
     private static final Pattern TEXT = Pattern.compile(
             "<(text|title|desc)[ >].*?</\\1>| aria-label=\"[^\"]*\"", Pattern.DOTALL);

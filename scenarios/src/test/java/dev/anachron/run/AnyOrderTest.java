@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that a store gave its values, the verdict is the same. {@code -Danachron.seeds=50} tries more
  * seeds.
  */
-@Tag("slow")
+@Tag("long")
 class AnyOrderTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 4);
     private static final List<String> MODELS =

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sweep keeps less of a run than a report, and judges in short: what comes out is the same. */
-@Tag("slow")
+@Tag("long")
 class BriefJudgementTest {
     @ParameterizedTest
     @ValueSource(
@@ -57,7 +57,6 @@ class BriefJudgementTest {
         return LongStream.rangeClosed(1, 250);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("numbers")
     void saysTheSameOfAGeneratedScenario(long number) {

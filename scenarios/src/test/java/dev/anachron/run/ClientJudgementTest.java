@@ -21,12 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
 class ClientJudgementTest {
     /** Each operation is: kind, value, millisecond of its call, and that of its answer or ? for none. */
     @ParameterizedTest

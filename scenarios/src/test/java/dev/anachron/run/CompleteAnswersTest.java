@@ -19,13 +19,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An answer leaves out neither the harm of another variant, nor a price, nor the count and cause of its own harm. */
-@Tag("slow")
 class CompleteAnswersTest {
     private static final Path OWN = Path.of("src/test/resources/dev/anachron/answers");
 

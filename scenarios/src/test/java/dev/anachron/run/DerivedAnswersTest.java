@@ -17,11 +17,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first screen of a scenario without an author's text says what happened and why, in words. */
-@Tag("slow")
 class DerivedAnswersTest {
 
     private static final Path OWN = Path.of("src/test/resources/dev/anachron/answers");

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.EditableScenario;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The primary loses x in a restart, and then gets y. What does its backup have in the end? */
-@Tag("slow")
 class EmptyPrimaryTest {
     @ParameterizedTest(name = "{0} with [{1}]: {3}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -9,13 +9,11 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Load, heal, wait, read everywhere. */
-@Tag("slow")
 class FinalReadsTest {
     private static final String SCENARIO = """
             name: everywhere

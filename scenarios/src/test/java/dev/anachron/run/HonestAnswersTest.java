@@ -18,13 +18,11 @@ import dev.anachron.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Answers, cards, notes and questions say nothing that the run contradicts. */
-@Tag("slow")
 class HonestAnswersTest {
     private static final Path OWN = Path.of("src/test/resources/dev/anachron/answers");
 

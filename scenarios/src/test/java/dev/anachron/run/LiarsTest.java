@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * says so. What implies the promise is violated with it; whatever else clients are promised holds, and was put to the
  * test. {@code -Danachron.seeds=50} asks so many seeds beside the scenario's own.
  */
-@Tag("slow")
+@Tag("long")
 class LiarsTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 2);
     private static final Path MODELS = Path.of("../docs/reference/models.md");

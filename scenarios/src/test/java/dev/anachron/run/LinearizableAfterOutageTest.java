@@ -21,12 +21,14 @@ import dev.anachron.trace.InsightEvents;
 import dev.anachron.trace.TraceStore;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Open clients leave hundreds of operations with unknown outcome in an outage. */
+@Tag("long")
 class LinearizableAfterOutageTest {
     private static final String OUTAGE = "{ at: 1s, for: 3s, pause: [n1, n2] }";
 

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The runs whose cost is most apt to grow faster than their duration. Each limit is about twice today's allocation, which
  * does not depend on the machine's speed. A scan for each operation takes many times as much.
  */
+@Tag("long")
 class LongRunsTest {
     private static final Path SCENARIOS = Path.of("../sim-core/bench/durations");
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -15,12 +15,10 @@ import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** It is the rule that a variant leaves out, and not its schedule, that breaks the promises. */
-@Tag("slow")
 class PaxosRulesTest {
     private static final List<String> SAFETY = List.of(
             "agreement",

@@ -9,13 +9,11 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.scenario.Scenario;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The nodes of each protocol name the cause of a scenario's outage or loss themselves. */
-@Tag("slow")
 class ProtocolReasonsTest {
     private static List<String> reasons(Source source, List<String> variants) throws Exception {
         Scenario scenario = ScenarioLoader.load(source, new Overrides(List.of(), null, variants))

@@ -14,12 +14,10 @@ import dev.anachron.report.Judged;
 import dev.anachron.scenario.Scenario.Variant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shards with a replicated log keep each isolation level while leaders crash and are cut off. */
-@Tag("slow")
 class ReplicatedTransactionsTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 5);
 

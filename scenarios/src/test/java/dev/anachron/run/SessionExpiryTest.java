@@ -8,13 +8,11 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** c1 opens a session of 3 s at 0.3 s and stops at 0.8 s, while a follower is away. */
-@Tag("slow")
 class SessionExpiryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -12,7 +12,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Placement;
 import dev.anachron.scenario.Scenario.Variant;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Every protocol that keeps objects can be divided, and keeps its promises in each shard, whether clients
  * find the shards or a router does.
  */
-@Tag("slow")
 class ShardedStoresTest {
     private static final String YAML = """
             name: sharded

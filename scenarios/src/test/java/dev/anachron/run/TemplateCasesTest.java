@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users' questions, answered by the one template: value, cause, other harm and price. */
-@Tag("slow")
+@Tag("long")
 class TemplateCasesTest {
     @TempDir
     private Path out;

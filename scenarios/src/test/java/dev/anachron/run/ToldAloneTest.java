@@ -21,7 +21,6 @@ import dev.anachron.scenario.Scenario.Variant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Of a run more is known than of a history: the order in which the store put changes. That may show a breach which
  * clients could not see; it never explains away one that they could, such as an addition that was lost.
  */
-@Tag("slow")
 class ToldAloneTest {
     /** Promises about the versions that a client sees, whatever has been lost from these. */
     private static final List<String> ABOUT_VERSIONS =

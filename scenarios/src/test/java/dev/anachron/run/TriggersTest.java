@@ -17,14 +17,12 @@ import dev.anachron.store.TraceStores;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults that wait for events, and what hunts have found with them. */
-@Tag("slow")
 class TriggersTest {
 
     private static EditableScenario raft(String faults) {

@@ -22,7 +22,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * copies are read. What is in none of them was lost. The verdict is compared for the long run and for the short one,
  * which ends while nodes are down and only their disks can tell. {@code -Danachron.seeds=40} tries so many seeds.
  */
-@Tag("slow")
 class WhatIsLeftTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 6);
     private static final int WRITES = 24;

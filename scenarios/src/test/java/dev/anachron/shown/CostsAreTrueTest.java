@@ -6,11 +6,9 @@ import dev.anachron.Sample;
 import dev.anachron.audit.Audits;
 import dev.anachron.audit.CureAuditor;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Audits the costs of cures. The scenario generator draws no variants, so these pairs are drawn here. */
-@Tag("slow")
 class CostsAreTrueTest {
 
     @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What makes a diagram fit for a lecture hall: large type, steady colours and places, and steps that hide the answer. */
-@Tag("slow")
+@Tag("long")
 class HallTest {
     private static final String REVEAL = "reveal: true";
 

@@ -7,11 +7,9 @@ import dev.anachron.player.Film;
 import dev.anachron.player.Highlights;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts, stories and the player tell of the same harm, and of no other. */
-@Tag("slow")
 class LossesAgreeTest {
     private static final String CART = "cart-read-before-merge";
     private static final String DIVIDED = """

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the first pictures of generated scenarios with their traces. */
-@Tag("slow")
+@Tag("long")
 class PicturesAreTrueTest {
     private static final Pattern DELAY =
             Pattern.compile("(?:takes (\\d+) ms|^(\\d+) ms on the network)");

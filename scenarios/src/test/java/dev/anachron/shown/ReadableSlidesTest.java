@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Where the texts of a user's slides lie, and what their legends and steps tell. */
-@Tag("slow")
+@Tag("long")
 class ReadableSlidesTest {
     private static final String OVERTAKEN = """
             duration: 1s

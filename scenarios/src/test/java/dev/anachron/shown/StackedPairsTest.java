@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Which pair a run gets, and whether its first picture shows what the answer names. */
+@Tag("long")
 class StackedPairsTest {
     private static final List<String> OUTAGES = List.of(
             "arbiter",
@@ -55,7 +56,6 @@ class StackedPairsTest {
         return Sample.of(Stream.concat(OUTAGES.stream(), SCHEDULES.stream()).toList());
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("names")
     void inTheCatalogue(String name) throws Exception {

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag("long")
 class StagedElectionTest {
     private static final String FIGURE_SEVEN = """
             question: The leader is down. Can a, d or f be elected?

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sentences and pictures give each state with the time at which it held. */
-@Tag("slow")
+@Tag("long")
 class StatesAndTimesTest {
     private static final String RAW_TIMESTAMP = "\\d{5}@\\d";
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pictures show what the trace and the table say. */
-@Tag("slow")
+@Tag("long")
 class TruePicturesTest {
     @Test
     void theClusterOfALongRunHasTheLeaderOfItsMoment() throws Exception {

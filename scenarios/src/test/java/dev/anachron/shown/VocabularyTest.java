@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Input takes the nouns that output has, and the notes explain the signs of the table. */
-@Tag("slow")
 class VocabularyTest {
     private static final String STALE = """
             question: Can a leader that is cut off return old values?

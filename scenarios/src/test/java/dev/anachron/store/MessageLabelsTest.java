@@ -60,7 +60,7 @@ class MessageLabelsTest {
             """;
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void labelsAreTheTextbooksAndSurviveStoring() throws Exception {
         Map<String, String> labels = new TreeMap<>();
         for (int number = 1; number <= Integer.getInteger("anachron.labels", 240); number++) {

@@ -137,7 +137,7 @@ class LegendTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aSweepAndItsMergedPartsSayWhatIsTrueOfAllRuns(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(
                 folder.resolve("crash.yaml"),

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The charts over time show who was slow or stale, and when. */
-@Tag("slow")
+@Tag("long")
 class OverviewTest {
     @Test
     void levelsAndRegionsGetColumnsOnSharedAxes() throws Exception {

@@ -214,7 +214,7 @@ class SetUpLineTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theAnswerHasWhatAllShareAndEachVariantItsOwn(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(
                 folder.resolve("fresh.yaml"),
@@ -243,7 +243,7 @@ class SetUpLineTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void eachPictureHasTheSetUpOfItsVariant(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(
                 folder.resolve("fresh.yaml"),
@@ -268,7 +268,7 @@ class SetUpLineTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void terminalAndPageHaveItBesideTheQuestion(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("fresh.yaml"), RAFT);
         Path out = folder.resolve("out");

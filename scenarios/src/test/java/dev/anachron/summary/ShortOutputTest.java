@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A run says each thing once, and gives a cause only for the read or wait that it names. */
-@Tag("slow")
+@Tag("long")
 class ShortOutputTest {
     private static final String CASES = "src/test/resources/dev/anachron/summary/";
 

@@ -11,13 +11,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
 
 /** Each text that a user can write stays text in the page, also after the glossary has passed over it. */
-@Tag("slow")
 class UsersTextTest {
     private static final String SCENARIO = """
         name: TEXT

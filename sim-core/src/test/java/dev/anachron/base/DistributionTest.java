@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each distribution against its closed-form moments and its distribution function. */
-@Tag("slow")
+@Tag("long")
 class DistributionTest {
     private static final int SAMPLES = 200_000;
     private static final double ERRORS = 4; // standard errors: one in 16,000 is farther off

@@ -22,7 +22,7 @@ import net.jqwik.api.Tag;
  * Twin runs: two that differ in one setting are the same up to the first event that the setting can
  * influence, and what has nothing to do with it draws the same random numbers to the end.
  */
-@Tag("slow")
+@Tag("long")
 class AlignmentTest {
     private static final int SEEDS = 30;
     private static final long ONE_PERCENT_PPB = 10_000_000;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * message, which here is always the same one. Two runs are compared of which one is longer, so that
  * what a run needs to begin does not count.
  */
-@Tag("slow")
+@Tag("long")
 class AllocationTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     /** An object takes 16 bytes at the least; this is room for a table that grows once more. */

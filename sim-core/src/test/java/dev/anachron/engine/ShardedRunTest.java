@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two Raft groups side by side: s1 (n1 n2 n3) and s2 (n4 n5 n6). */
 @Tag("long")
-@net.jqwik.api.Tag("slow")
+@net.jqwik.api.Tag("long")
 class ShardedRunTest {
     private static Setups groups(int nodes, int shards) {
         return asked(Setups.raft(nodes).shards(shards));

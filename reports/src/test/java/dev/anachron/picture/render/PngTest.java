@@ -23,7 +23,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("long")
 class PngTest {
     /** Small ones: of every mark and word in them there is one in a large one, at the same place. */
     @Test

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** It times a sweep; how fast that is, no test can say. */
-@Tag("slow")
+@Tag("long")
 class SweepTimingTest {
     @Test
     void oneThreadAndTwoTakeTurns() throws Exception {

@@ -7,7 +7,6 @@ import dev.anachron.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code check} says of histories that are only made for it; the transcripts have the usual ones. */
-@Tag("slow")
 class CheckTest {
     private static final String STALE = """
             {:process 0, :type :invoke, :f :write, :value 1}

@@ -9,12 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code check} says of transactions, in the forms in which others record them. */
-@Tag("slow")
 class CheckTransactionsTest {
     private static final String SKEW = """
             {:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:w :y 1]]}

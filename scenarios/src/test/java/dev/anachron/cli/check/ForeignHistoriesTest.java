@@ -11,12 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The table of histories as people have them, {@code verdicts.txt}: what {@code check} finds about each. */
-@Tag("slow")
 class ForeignHistoriesTest {
     private static final Path TABLE =
             Path.of("src/test/resources/dev/anachron/histories/verdicts.txt");

@@ -61,7 +61,7 @@ class LogTimesTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
+    @Tag("long")
     @CsvSource(delimiter = '|', textBlock = """
             :write 1                            | :read nil                     | :read 1
             :txn [[:append 1 1] [:append 2 1]]  | :txn [[:r 1 nil] [:r 2 nil]]  | :txn [[:r 1 [1]] [:r 2 [1]]]

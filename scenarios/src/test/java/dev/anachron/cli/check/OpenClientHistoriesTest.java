@@ -7,14 +7,12 @@ import dev.anachron.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A run and the check of its histories both take the connections of a client as one session. */
-@Tag("slow")
 class OpenClientHistoriesTest {
     @TempDir
     private Path folder;

@@ -11,14 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Histories as people post them in bug reports are judged as far as they can be, and no further. */
-@Tag("slow")
 class PostedHistoriesTest {
     private static final Path SAMPLES = Path.of("src/test/resources/dev/anachron/histories/posted");
 

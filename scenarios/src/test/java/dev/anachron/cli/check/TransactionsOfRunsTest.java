@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of a run lead to its verdicts, even if others saw what was aborted. */
-@Tag("slow")
 class TransactionsOfRunsTest {
     private static final Pattern WRITE = Pattern.compile("\\[:w (\"\\w+\" -?\\d+)]");
     private static final Pattern READ = Pattern.compile("\\[:r (\"\\w+\" (?!10])-?\\d+)]");

@@ -8,12 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Histories of transactions whose keys, order or values are easily misread. */
-@Tag("slow")
 class UnusualTransactionsTest {
     @TempDir
     private Path folder;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What may be expected of a log, whose one node here keeps it in memory. */
-@Tag("slow")
+@Tag("long")
 class LogPromisesTest {
     private static final String NODE = "src/test/resources/dev/anachron/program/challenges.py";
     private static final String CLUSTER = """

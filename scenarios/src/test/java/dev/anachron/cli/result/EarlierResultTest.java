@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code run} and {@code replay} say about a result that is there already. */
-@Tag("slow")
+@Tag("long")
 class EarlierResultTest {
     @TempDir
     Path folder;

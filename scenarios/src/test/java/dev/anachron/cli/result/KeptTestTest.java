@@ -12,12 +12,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A result that was kept as a test, and what changed since; {@code golden/commands/test.txt} has the rest. */
-@Tag("slow")
 class KeptTestTest {
     @TempDir
     private Path folder;

@@ -8,12 +8,10 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code anachron new} writes runs, holds, and breaks where it says so. */
-@Tag("slow")
 class NewCommandTest {
     @TempDir
     Path folder;

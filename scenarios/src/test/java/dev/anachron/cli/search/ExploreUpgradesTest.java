@@ -7,12 +7,10 @@ import dev.anachron.cli.terminal.Exit;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Four servers that are upgraded one after the other are too many to try everything. */
-@Tag("slow")
 class ExploreUpgradesTest {
     @TempDir
     private Path folder;

@@ -84,7 +84,7 @@ class OneExperimentTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void partsWithAnEditedProtocolAreNotMerged() throws IOException {
         ran("new protocol my-store --out ~");
         String sweep =

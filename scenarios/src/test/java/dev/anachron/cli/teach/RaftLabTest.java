@@ -187,7 +187,7 @@ class RaftLabTest {
 
     /** The program would end with an error at its first message after the wrong step. */
     @ParameterizedTest
-    @Tag("slow")
+    @Tag("long")
     @ValueSource(strings = {"5b", "1b"})
     void aTaskEndsAtItsFirstBrokenRule(String task) throws IOException {
         Path code = python(

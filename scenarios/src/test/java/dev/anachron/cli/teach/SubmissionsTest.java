@@ -13,14 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files as students hand them in. */
-@Tag("slow")
 class SubmissionsTest {
     private static final Path LAB = Path.of("../docs/labs/backup-store");
     private static final Path SOLUTION = LAB.resolve("step-1/BackupStore.java");

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import java.util.Objects;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class MaelstromWorkloadTest {
     @Test
     void aCounterWithoutAdditionsHoldsNothingYet() throws Exception {

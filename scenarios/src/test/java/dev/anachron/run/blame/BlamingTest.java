@@ -14,12 +14,10 @@ import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scenarios of which everybody knows who is guilty: a Raft leader that answers reads unchecked. */
-@Tag("slow")
 class BlamingTest {
 
     private static final String CUT = "partition: [[leader, c1], [others, c2]] }";

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Of the catalogue's outages, the faults to blame are those without which there is none. */
-@Tag("slow")
+@Tag("long")
 class CatalogueOutagesTest {
     @ParameterizedTest
     @ValueSource(

@@ -16,13 +16,11 @@ import dev.anachron.scenario.Scenario.Variant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Outages with several causes, of some clients or shards only, or of clusters in which not every node has a vote. */
-@Tag("slow")
 class ReasonsTest {
     private static final String RAFT = """
             name: outage

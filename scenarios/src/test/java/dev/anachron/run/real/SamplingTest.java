@@ -21,10 +21,8 @@ import dev.anachron.trace.TraceStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class SamplingTest {
     private static Scenario.Variant variant(String yaml) throws InvalidScenarioException {
         return ScenarioLoader.load(new Source("s.yaml", "name: s\n" + yaml), Overrides.NONE)

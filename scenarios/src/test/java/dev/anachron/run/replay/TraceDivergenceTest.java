@@ -6,12 +6,10 @@ import dev.anachron.result.TraceLine;
 import dev.anachron.result.TraceLines;
 import java.util.Iterator;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A letter is an event, its place in the word its instant. */
-@Tag("slow")
 class TraceDivergenceTest {
     @ParameterizedTest(name = "{0} and {1}")
     @CsvSource(nullValues = "-", emptyValue = "", textBlock = """

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hunt tells a cluster that cannot keep up with its clients from one that has stopped. */
-@Tag("slow")
+@Tag("long")
 class OverloadTest {
     private static RunResult judge(String cluster) {
         EditableScenario scenario = EditableScenario.of("""

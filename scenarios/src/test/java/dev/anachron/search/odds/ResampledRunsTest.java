@@ -15,11 +15,9 @@ import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A coin is tossed once, and everybody knows when. */
-@Tag("slow")
 class ResampledRunsTest {
     /** One of two copies is written, the other is read; every second time the news is late. */
     private static final String LATE_COPY = """

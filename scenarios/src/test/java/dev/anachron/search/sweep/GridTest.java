@@ -3,11 +3,9 @@ package dev.anachron.search.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What several {@code --set} span. */
-@Tag("slow")
 class GridTest {
     @Test
     void oneValueHoldsEverywhere() {

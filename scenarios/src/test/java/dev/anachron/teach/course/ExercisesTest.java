@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tasks for the editor: each can be solved, and is not solved from the start. */
-@Tag("slow")
+@Tag("long")
 class ExercisesTest {
     private static final Library LIBRARY = new Library();
 

@@ -12,10 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class TextbookClaimsTest {
     private static final List<Entry> ENTRIES =
             List.of(entry("pbs"), entry("majority-vote", "vote", "newest"));

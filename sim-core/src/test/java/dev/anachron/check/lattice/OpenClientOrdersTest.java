@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The models that build an order against their definitions, on histories in which the operations of
  * one client overlap. {@code -Danachron.histories=20000} tries more.
  */
+@Tag("long")
 class OpenClientOrdersTest {
     private static final int HISTORIES = Integer.getInteger("anachron.histories", 120);
     private static final String KEYS = "xy";

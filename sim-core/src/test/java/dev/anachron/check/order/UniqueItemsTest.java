@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is concluded about small shopping carts, against a search that tries every order. */
-@Tag("slow")
+@Tag("long")
 class UniqueItemsTest {
     private static final int HISTORIES = 3_000;
     private static final List<Function<Dependencies, List<Serialization>>> MODELS = List.of(

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Regular and safe registers against Lamport's definitions, on every small history. More operations
  * than by default are tried with {@code -Danachron.small=6}.
  */
-@Tag("slow")
+@Tag("long")
 class SmallRegistersTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
     private static final int OPERATIONS = Integer.getInteger("anachron.small", 5);

@@ -19,10 +19,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The session guarantees agree with {@link SessionDefinitions} on small histories of every data type. */
+@Tag("long")
 class BruteForceTest {
     private static final int HISTORIES = Integer.getInteger("anachron.histories", 1_000);
     private static final int CHANGES = 4;

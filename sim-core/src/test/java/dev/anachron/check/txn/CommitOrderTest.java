@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On registers with dozens of transactions, the levels without a search agree with their axioms, written as matrices. */
-@Tag("slow")
+@Tag("long")
 class CommitOrderTest {
     private static final int SESSIONS = 4;
     private static final int KEYS = 12;

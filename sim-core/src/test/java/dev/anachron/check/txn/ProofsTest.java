@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A proof contains every transaction that it needs; {@code -Danachron.transactions=N} tries more histories. */
-@Tag("slow")
+@Tag("long")
 class ProofsTest {
     private static final int HISTORIES = Integer.getInteger("anachron.transactions", 400);
     private static final List<String> LEVELS =

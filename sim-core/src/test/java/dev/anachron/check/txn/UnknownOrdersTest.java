@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Where reads do not show in which order writes came, a level holds if it does in one of all orders. */
-@Tag("slow")
+@Tag("long")
 class UnknownOrdersTest {
     private static final List<String> LEVELS =
             Isolation.MAP.levels().stream().map(Level::name).toList();

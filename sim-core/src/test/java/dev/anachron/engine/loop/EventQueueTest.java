@@ -13,14 +13,11 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The queue against the plainest there is: a list sorted by time and order of scheduling. */
-@Tag("slow")
-@net.jqwik.api.Tag("slow")
 class EventQueueTest {
     private static Event named(String text) {
         return new Event() {

@@ -26,7 +26,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 
 /** Raft on a network that does all that a network may do to messages short of lying about them. */
-@Tag("slow")
+@Tag("long")
 class RaftNetworkFaultsTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
     private static final List<String> PROMISES = List.of(

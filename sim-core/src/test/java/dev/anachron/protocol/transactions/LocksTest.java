@@ -13,9 +13,11 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the shortcuts for long queues with the blockers of each single transaction. */
+@Tag("long")
 class LocksTest {
     private static final int STEPS = 20_000;
     private static final List<String> TARGETS = List.of("a", "ab", "b");

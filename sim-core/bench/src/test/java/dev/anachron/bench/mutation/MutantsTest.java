@@ -30,7 +30,7 @@ class MutantsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void oneWorkerRunsJobsUntilAMutantLoops() throws Exception {
         Mutant faulty = mutant("paxos.Proposer.take:call-onAccepted:1");
         try (WorkerProcess worker = new WorkerProcess()) {
