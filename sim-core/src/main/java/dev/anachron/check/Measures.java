@@ -1,6 +1,5 @@
 package dev.anachron.check;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.measure.Aborts;
 import dev.anachron.check.measure.Availability;
 import dev.anachron.check.measure.BehindFor;
@@ -113,18 +112,17 @@ public final class Measures {
     public static final List<Measure> BESIDE_AVAILABILITY =
             List.of(new OkFraction(false), new LongestWait(), new Deadline());
 
-    private static final Map<String, ClientMeasure> CLIENT_MEASURES = Stream.concat(
+    private static final Map<String, Measure> BY_NAME = Stream.concat(
                     ALL.stream(), OperationLatency.EVERY.stream())
-            .filter(ClientMeasure.class::isInstance)
             .collect(Collectors.toMap(
-                    Measure::name,
-                    ClientMeasure.class::cast,
-                    (first, same) -> first,
-                    TreeMap::new));
+                    Measure::name, measure -> measure, (first, same) -> first, TreeMap::new));
 
     /** The measure that a scenario means by this name. */
     public static Optional<Measure> named(String name) {
-        return Lists.first(with(ALL, Stream.of(name)), measure -> measure.name().equals(name));
+        return Optional.ofNullable(BY_NAME.get(name))
+                .or(() -> askedFor(name)
+                        .filter(measure -> measure.name().equals(name))
+                        .findFirst());
     }
 
     /** The known measures, and those that the names ask for beyond them, for example {@code fresh-at.25ms}. */
@@ -153,14 +151,10 @@ public final class Measures {
 
     /** A further percentile, or a measure for some clients. */
     private static Stream<Measure> ofClients(String name) {
-        ClientMeasure forAllClients = CLIENT_MEASURES.get(SelectedMeasure.wholeOf(name));
         String clients = SelectedMeasure.clientsOf(name);
-        return forAllClients == null
-                ? Stream.empty()
-                : Stream.of(
-                        clients.isEmpty()
-                                ? forAllClients
-                                : new SelectedMeasure(forAllClients, clients));
+        return BY_NAME.get(SelectedMeasure.wholeOf(name)) instanceof ClientMeasure ofAll
+                ? Stream.of(clients.isEmpty() ? ofAll : new SelectedMeasure(ofAll, clients))
+                : Stream.empty();
     }
 
     private Measures() {}

@@ -5,8 +5,6 @@ import dev.anachron.check.Violation.Plain;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.txn.IsolationChecker;
 
-import java.util.stream.Stream;
-
 /**
  * Finds the violation that the story of a verdict tells. This class looks measures up by name, so checkers and measures
  * must not call it; they use {@link ProofRoles}.
@@ -22,12 +20,9 @@ public final class Violations {
     }
 
     private static Violation ofMeasure(String name, Dossier run) {
-        String whole = SelectedMeasure.wholeOf(name);
         return Waits.isAbout(name)
                 ? Waits.violation(name, run)
-                : Measures.with(Measures.ALL, Stream.of(whole)).stream()
-                        .filter(measure -> measure.name().equals(whole))
-                        .findFirst()
+                : Measures.named(SelectedMeasure.wholeOf(name))
                         .map(measure -> measure.violation(run, SelectedMeasure.clientsOf(name)))
                         .orElse(Plain.NONE);
     }

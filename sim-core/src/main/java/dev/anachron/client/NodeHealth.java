@@ -1,5 +1,6 @@
 package dev.anachron.client;
 
+import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.LocalClock;
@@ -7,8 +8,6 @@ import dev.anachron.spi.LocalClock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * What one client knows of its nodes: which refused a connection, which nodes left a request unanswered, and when to try
@@ -77,11 +76,9 @@ final class NodeHealth {
 
     /** The healthy ones of these nodes, or else the connected ones, or else all. */
     List<NodeId> best(List<NodeId> nodes, boolean forRead) {
-        return Stream.<Predicate<NodeId>>of(node -> isHealthy(node, forRead), this::isConnected)
-                .map(test -> nodes.stream().filter(test).toList())
-                .filter(some -> !some.isEmpty())
-                .findFirst()
-                .orElse(nodes);
+        List<NodeId> healthy = Lists.filter(nodes, node -> isHealthy(node, forRead));
+        List<NodeId> best = healthy.isEmpty() ? Lists.filter(nodes, this::isConnected) : healthy;
+        return best.isEmpty() ? nodes : best;
     }
 
     /** Suspects the silent nodes. If no healthy node is left, none is worse than another, so the client starts again with all. */

@@ -42,13 +42,10 @@ public final class Link {
 
     /** Draws the latency of the next message. This is done for every message, even if it is lost, so that the link's later draws stay the same. */
     public long drawLatencyNanos(Message message) {
-        if (!types.isEmpty()) {
-            Latency ofItsType = types.get(message.type());
-            if (ofItsType != null) {
-                return ofItsType.sampleNanos(random.child(message.type()));
-            }
-        }
-        return latency.sampleNanos(random);
+        Latency ofItsType = types.isEmpty() ? null : types.get(message.type());
+        return ofItsType == null
+                ? latency.sampleNanos(random)
+                : ofItsType.sampleNanos(random.child(message.type()));
     }
 
     /** The time of arrival after this latency. On a FIFO link, that is never before the previous message. */

@@ -92,9 +92,7 @@ public final class PromiseArgument {
         public String convert(String value) {
             List<String> names =
                     NoStorms.withAllCheckers().stream().map(Checker::name).toList();
-            boolean number = Measures.with(Measures.ALL, Stream.of(value)).stream()
-                    .anyMatch(measure -> measure.name().equals(value));
-            if (!number && !names.contains(value)) {
+            if (Measures.named(value).isEmpty() && !names.contains(value)) {
                 throw new TypeConversionException(
                         "'" + value + "' is no promise" + Nearest.expectation(value, names));
             }

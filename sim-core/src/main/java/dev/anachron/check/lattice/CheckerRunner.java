@@ -184,16 +184,19 @@ public final class CheckerRunner {
     /** The verdict on a model that is known to hold. It counts as tested only if the history had a chance to break this very model. */
     private Verdict confirm(Checker checker, String reason) {
         String name = checker.name();
-        boolean tooLong = checker instanceof OrderChecker order
-                && (isLong || hasManyChains(order, LONG_COST_IF_OPEN));
         boolean needsReason = purpose == Purpose.READING || asked.contains(name);
-        if (!tooLong && (needsReason || !Occasions.areCertain(name, run))) {
+        if ((needsReason || !Occasions.areCertain(name, run)) && !takesTooLong(checker)) {
             Verdict verdict = ownVerdict(checker);
             if (verdict.status() != Status.UNKNOWN || !Occasions.areKnown(name)) {
                 return verdict;
             }
         }
         return Occasions.exist(name, run) ? Verdict.valid(reason) : Verdict.untested(reason);
+    }
+
+    private boolean takesTooLong(Checker checker) {
+        return checker instanceof OrderChecker order
+                && (isLong || hasManyChains(order, LONG_COST_IF_OPEN));
     }
 
     /** A run that is linearizable, or fits the store's order, needs no search for an order. */

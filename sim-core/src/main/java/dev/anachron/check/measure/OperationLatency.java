@@ -1,6 +1,7 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.Digits;
+import dev.anachron.base.Lists;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.FailureCount;
@@ -39,6 +40,8 @@ public record OperationLatency(
     /** All latencies that a scenario can name. */
     public static final List<OperationLatency> EVERY = every();
 
+    private static final List<String> NAMES = Lists.map(EVERY, OperationLatency::name);
+
     /** The plain latencies, and the percentiles of answers. Every history has them. */
     public static final List<Measure> ALL = List.copyOf(EVERY.stream()
             .filter(latency -> latency.among == Among.PLAIN
@@ -70,8 +73,8 @@ public record OperationLatency(
 
     /** The latency of this name, for whichever clients. */
     public static Optional<OperationLatency> named(String name) {
-        String whole = SelectedMeasure.wholeOf(name);
-        return EVERY.stream().filter(latency -> latency.name().equals(whole)).findFirst();
+        int index = NAMES.indexOf(SelectedMeasure.wholeOf(name));
+        return index < 0 ? Optional.empty() : Optional.of(EVERY.get(index));
     }
 
     @Override

@@ -131,16 +131,14 @@ public record RequestAccount(
         List<Operation> refused = new ArrayList<>();
         List<Sample> samples = new ArrayList<>();
         List<Operation> unended = new ArrayList<>();
-        for (Operation request : candidates(run, clients)) {
-            if (!clients.test(request.client())
-                    || !commands.test(request.command())
-                    || request.process() == Operation.BEFORE_ALL
-                    || !run.counts(request)) {
-                continue;
-            }
+        Predicate<Operation> counts = request -> clients.test(request.client())
+                && commands.test(request.command())
+                && request.process() != Operation.BEFORE_ALL
+                && run.counts(request);
+        candidates(run, clients).stream().filter(counts).forEachOrdered(request -> {
             if (RequestWaits.isPending(request, run)) {
                 unended.add(request);
-                continue;
+                return;
             }
             Sample sample = RequestWaits.sample(request, run);
             samples.add(sample);
@@ -151,7 +149,7 @@ public record RequestAccount(
             } else {
                 (request.outcome() == Outcome.INFO ? abandoned : refused).add(request);
             }
-        }
+        });
         Quantiles ended = new Quantiles(samples);
         List<Operation> overdue = overdue(unended, ended.answered(), samples.size(), run);
         abandoned.addAll(overdue);

@@ -52,7 +52,9 @@ public final class Occasions {
 
     /** Whether the model needs a client that both reads and writes, and the history has none. */
     private static boolean lacksReadingWriter(String model, Dossier run) {
-        return MODELS_NEEDING_READ_AND_WRITE.contains(model) && !run.answer(HAS_READING_WRITER);
+        return MODELS_NEEDING_READ_AND_WRITE.contains(model)
+                && run.answer(HAS_ONLY_READS_AND_WRITES)
+                && !run.answer(HAS_READING_WRITER);
     }
 
     private static boolean readsAndWrites(List<Operation> ofClient) {
@@ -66,6 +68,9 @@ public final class Occasions {
 
     /** Whether the history has an occasion for this model. */
     public static boolean exist(String model, Dossier run) {
+        if (lacksReadingWriter(model, run)) {
+            return false; // the search below would pass over the whole history
+        }
         History history = run.history();
         Predicate<Operation> read =
                 operation -> operation.ok() && operation.command().answers();
