@@ -5,7 +5,6 @@ import static dev.anachron.bench.Launcher.SCENARIO;
 import dev.anachron.bench.Launcher.Took;
 import dev.anachron.cli.bench.PlainQueue;
 import dev.anachron.cli.bench.Timing;
-import dev.anachron.library.Library;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,21 +62,18 @@ final class Commands {
         return times.markdown();
     }
 
-    /** The table of sweeps and the site. */
+    /** The table of sweeps. */
     String sweeps() throws IOException {
         PairedTimes times = new PairedTimes("the queue");
         for (int round = 1; round <= LONG_ROUNDS; round++) {
             System.err.println("sweeps: round " + round + " of " + LONG_ROUNDS);
-            for (int seeds : new int[] {400, 2_000}) {
+            for (int seeds : new int[] {100, 500}) {
                 sweep(seeds, 1, times);
                 sweep(seeds, 2, times);
             }
         }
         System.err.println("sweeps: after a warm-up");
         warm(times);
-        System.err.println("site");
-        double site = launcher.took("site", "--out", launcher.folder()).ended();
-        times.add("`site`, " + new Library().names().size() + " scenarios", site, queueSeconds());
         return times.markdown();
     }
 
