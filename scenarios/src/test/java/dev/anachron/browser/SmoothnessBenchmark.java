@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures how soon the page of a long run opens and how smoothly its playhead moves; what it
- * prints is quoted in {@code docs/performance.md}. Each argument is the simulated seconds of one run.
+ * Measures how soon the page of a long run opens and how smoothly its playhead moves.
+ * Each argument is the simulated seconds of one run.
  */
 public final class SmoothnessBenchmark {
     private static final List<String> VIEWS =

@@ -43,7 +43,7 @@ class VocabularyTest {
 
     /** By acknowledgements alone, 263 of 268 reads are stale in 'local', and 8 of 13 in 'lease-drift'. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aNoteOnUnacknowledgedWritesNeedsAReadThatMissedOnlySuchWrites() throws Exception {
         assertThat(Shown.ofClosedDethronedLeader().report().variants())
                 .extracting(one -> UnacknowledgedMisses.count(one.dossier()))

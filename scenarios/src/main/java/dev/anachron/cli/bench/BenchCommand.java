@@ -32,7 +32,7 @@ public final class BenchCommand extends Subcommand {
             names = "--seconds",
             paramLabel = "N",
             description = "Processor time for each scenario, ${DEFAULT-VALUE} by default; 0 for a"
-                    + " first impression.")
+                    + " first impression. With --sweep it scales the number of runs instead.")
     int seconds = SECONDS;
 
     @Option(
