@@ -114,12 +114,10 @@ final class TrialRunner {
             }
         }
         long seed = loaded.scenario().seed();
-        boolean needsTrace = NoStorms.withAllCheckers().stream()
-                .anyMatch(checker -> checker.needsTrace() && promises.contains(checker.name()));
         try (TraceStores stores = TraceStores.temporary()) {
             RunResult result = new BoundedRun(
                             variant.setup(), seed, LIMITS, Promises.named(promises))
-                    .run(needsTrace ? Recording.whole(stores) : Recording.onDemand(stores));
+                    .run(Recording.whole(stores));
             if (result instanceof RunResult.OutOfBudget over && over.limit() != null) {
                 throw new AssertionError("The run with seed " + seed + " is undecided: "
                         + LIMITS.exceeded(over.limit()));
