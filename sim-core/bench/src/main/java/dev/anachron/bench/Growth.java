@@ -77,8 +77,8 @@ final class Growth {
         LongSupplier plainMessages = () -> new PlainCluster(Loads.ids("n", nodes), clients, SEED)
                 .run(setup.durationNanos())
                 .messages();
-        Timing.perSecond(
-                messages, SimTime.seconds(15)); // Java needs this long to compile a protocol
+        // Java needs this long to compile a protocol.
+        Timing.perSecond(messages, SimTime.seconds(15));
         Timing.perSecond(plainMessages, SimTime.seconds(2));
         double[] rates = new double[ROUNDS];
         double[] plainRates = new double[ROUNDS];
