@@ -1,5 +1,6 @@
 package dev.anachron.lab;
 
+import dev.anachron.check.Checkers;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -88,7 +89,7 @@ public final class Trial {
     public void assertHolds(String... promises) {
         TrialRunner runner = new TrialRunner(promises);
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
-            runner.judge(load(seed));
+            runner.judge(load(seed, promises));
         }
         runner.allTested();
     }
@@ -97,7 +98,7 @@ public final class Trial {
     public void assertBreaks(String promise) {
         TrialRunner runner = new TrialRunner(promise);
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
-            if (runner.isBroken(load(seed))) {
+            if (runner.isBroken(load(seed, promise))) {
                 return;
             }
         }
@@ -119,10 +120,15 @@ public final class Trial {
         new TrialHunt(draft, List.of(promises)).assertNoFinding(firstSeed, runs);
     }
 
-    private Loaded load(long seed) {
+    /** Rules of single steps are checked only if the scenario expects them. */
+    private Loaded load(long seed, String... promises) {
+        List<String> changes = new ArrayList<>(sets);
+        Stream.of(promises)
+                .filter(Checkers::isStepRule)
+                .forEach(rule -> changes.add("expect." + rule + "=holds"));
         String yaml = yaml();
         Source source = new Source(protocol, yaml);
-        Overrides overrides = new Overrides(sets, seed, List.of());
+        Overrides overrides = new Overrides(changes, seed, List.of());
         try {
             return userProtocol == null
                     ? ScenarioLoader.load(source, overrides)

@@ -153,10 +153,9 @@ final class TrialRunner {
                     judged -> judged,
                     new Runs.Maker("", "a test")));
             Judged judged = report.variants().getFirst();
-            Finding finding = judged.findings().stream()
-                    .filter(candidate -> candidate.checker().equals(promise))
-                    .findFirst()
-                    .orElseThrow();
+            Finding finding = Findings.named(judged, promise)
+                    .orElseThrow(() -> new AssertionError(
+                            promise + " does not apply to this cluster and its clients"));
             Path folder = folder().resolve(loaded.scenario().name()).resolve(Long.toString(seed));
             ResultWriter.write(report, loaded, folder, Rendering.PAGE);
             String steps = judged.stories().explains(finding)

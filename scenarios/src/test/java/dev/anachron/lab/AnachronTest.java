@@ -102,6 +102,31 @@ class AnachronTest {
     }
 
     @Test
+    void aRuleOfSingleStepsIsCheckedWhenItIsNamed() {
+        raft().assertHolds("terms-never-fall", "one-vote-per-term");
+        raft().set("bugs", "[vote-without-log-check]")
+                .at("1s")
+                .lasting("1s")
+                .crash("n1")
+                .at("2s")
+                .lasting("500ms")
+                .crash("leader")
+                .seeds(1, 20)
+                .assertBreaks("election-restriction");
+    }
+
+    @Test
+    void aPromiseOfOtherStoresIsRefusedInWords() {
+        assertThatThrownBy(() -> raft().assertHolds("serializable"))
+                .isInstanceOf(AssertionError.class)
+                .hasMessage("serializable does not apply to this cluster and its clients");
+    }
+
+    private static Trial raft() {
+        return Anachron.cluster("raft", 3).change("duration", "3s").clients(2, "register", "20/s");
+    }
+
+    @Test
     void misspeltNamesAreNamed() {
         assertThatThrownBy(() -> pair("false").assertHolds("linearisable"))
                 .isInstanceOf(IllegalArgumentException.class)
