@@ -135,6 +135,7 @@ public record RequestAccount(
                 && commands.test(request.command())
                 && request.process() != Operation.BEFORE_ALL
                 && run.counts(request);
+        // With a loop here, Java takes nearly a second of each sweep to compile this method.
         candidates(run, clients).stream().filter(counts).forEachOrdered(request -> {
             if (RequestWaits.isPending(request, run)) {
                 unended.add(request);
