@@ -144,7 +144,11 @@ public record ResultTables(
         return asked.stream().anyMatch(column::shows);
     }
 
-    /** The promises to show: the asked one, each violated one that no other explains, or else an undecided one, or else one that held. */
+    /**
+     * The promises to show: the asked one, each violated one that no other explains, or else an
+     * undecided one, or else one that held. An undecided durability is always shown, since a write
+     * may be lost.
+     */
     public List<String> promises() {
         List<String> named = Stream.of(
                         asked.stream().map(Subject::key),
@@ -159,7 +163,8 @@ public record ResultTables(
                                 .filter(outcome -> outcome.promises(counts -> counts.violated() > 0)
                                         .isEmpty())
                                 .flatMap(outcome -> mostKnown(outcome.promises(
-                                        counts -> counts.status() == Status.UNKNOWN))))
+                                        counts -> counts.status() == Status.UNKNOWN))),
+                        doubtedDurability())
                 .flatMap(some -> some)
                 .distinct()
                 .filter(name ->
@@ -172,6 +177,14 @@ public record ResultTables(
                         .filter(WELL_KNOWN::contains)
                         .toList()
                 : named;
+    }
+
+    /** The name of durability if some run left it undecided. */
+    public Stream<String> doubtedDurability() {
+        return outcomes.stream()
+                .flatMap(outcome -> outcome.promises(counts -> counts.undecided() > 0).stream())
+                .filter(Known.DURABILITY.key()::equals)
+                .limit(1);
     }
 
     private static Stream<String> mostKnown(List<String> promises) {
