@@ -6,6 +6,7 @@ import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
 import dev.anachron.check.measure.BehindFor;
+import dev.anachron.check.measure.DivergedFor;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ReadPolicies;
 import dev.anachron.fault.FaultKind;
@@ -105,8 +106,8 @@ class CatalogueReferenceTest {
     /** What the numbers mean, with the names of those that say the same of one thing. */
     private static Map<String, List<String>> numbers() {
         Map<String, List<String>> numbers = new LinkedHashMap<>();
-        for (Measure measure :
-                Measures.with(Measures.ALL, Stream.of(BehindFor.NAME, "ok-fraction"))) {
+        for (Measure measure : Measures.with(
+                Measures.ALL, Stream.of(BehindFor.NAME, DivergedFor.NAME, "ok-fraction"))) {
             Matcher which = WHICH.matcher(measure.summary());
             boolean one = STATISTIC.matcher(measure.name()).matches() && which.matches();
             String meaning = (one ? "Of the " + which.group(1) : measure.summary())

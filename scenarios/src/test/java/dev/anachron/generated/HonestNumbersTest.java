@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class HonestNumbersTest {
     private static final List<Measure> MEASURES =
-            Measures.with(Measures.ALL, Stream.of("ok-fraction", "behind-for"));
+            Measures.with(Measures.ALL, Stream.of("ok-fraction", "behind-for", "diverged-for"));
 
     /** A time is much worse if it doubles, and grows by more than the least deadline. */
     private static final double SLACK_MILLIS = 150;

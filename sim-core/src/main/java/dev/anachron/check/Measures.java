@@ -7,6 +7,7 @@ import dev.anachron.check.measure.BelatedWrites;
 import dev.anachron.check.measure.ConvergedAfter;
 import dev.anachron.check.measure.Deadline;
 import dev.anachron.check.measure.Delta;
+import dev.anachron.check.measure.DivergedFor;
 import dev.anachron.check.measure.DoubleClaims;
 import dev.anachron.check.measure.ElectionTime;
 import dev.anachron.check.measure.Elections;
@@ -143,6 +144,9 @@ public final class Measures {
     private static Stream<Measure> askedFor(String name) {
         if (name.equals(BehindFor.NAME)) {
             return Stream.of(new BehindFor());
+        }
+        if (name.equals(DivergedFor.NAME)) {
+            return Stream.of(new DivergedFor());
         }
         return OF_MAELSTROM.stream().anyMatch(measure -> measure.name().equals(name))
                 ? OF_MAELSTROM.stream()

@@ -188,7 +188,8 @@ final class Kernel implements ProcessContext.Supervisor {
                         .collect(Collectors.toCollection(TreeSet::new)),
                 List.copyOf(recorder.prefixHashes),
                 setup.cluster().work().crashLosesWrites(),
-                setup.cluster().protocol().longestTimeoutNanos(setup.cluster().settings()));
+                setup.cluster().protocol().longestTimeoutNanos(setup.cluster().settings()),
+                transport.network.cutLinks(setup.cluster().shards()));
         Trace ended = run.trace().with(aftermath);
         return run.with(
                 causes == null

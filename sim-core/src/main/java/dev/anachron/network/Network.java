@@ -2,6 +2,7 @@ package dev.anachron.network;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
+import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 
 import java.util.ArrayList;
@@ -77,6 +78,25 @@ public final class Network {
             }
         }
         return nanos;
+    }
+
+    /** The pairs of nodes in one shard whose link is now cut in at least one direction. */
+    public List<List<NodeId>> cutLinks(Shards shards) {
+        List<List<NodeId>> cut = new ArrayList<>();
+        for (Installed installed : rules) {
+            for (Shards.Shard shard : shards.all()) {
+                List<NodeId> nodes = shard.nodes();
+                for (int i = 0; i < nodes.size(); i++) {
+                    NodeId node = nodes.get(i);
+                    for (NodeId later : nodes.subList(i + 1, nodes.size())) {
+                        if (installed.rule.cuts(node, later) || installed.rule.cuts(later, node)) {
+                            cut.add(List.of(node, later));
+                        }
+                    }
+                }
+            }
+        }
+        return cut;
     }
 
     /** Sends a message through all rules. */

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param prefixHashes the run's hash up to some of its events, in the order of time
  * @param crashesLoseWrites whether nodes kept the writes that were not flushed in their processes
  * @param longestTimeoutNanos the longest time that a node waits before it tries again; 0 if unknown
+ * @param cutLinks the pairs of nodes with a link that was cut at the end, each in its shard's order
  */
 public record Aftermath(
         List<Insight> onDisks,
@@ -50,7 +51,8 @@ public record Aftermath(
         SortedSet<Integer> idleFaults,
         List<PrefixHash> prefixHashes,
         boolean crashesLoseWrites,
-        long longestTimeoutNanos) {
+        long longestTimeoutNanos,
+        List<List<NodeId>> cutLinks) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
@@ -76,7 +78,8 @@ public record Aftermath(
                 Collections.emptySortedSet(),
                 List.of(),
                 false,
-                0);
+                0,
+                List.of());
     }
 
     /** The part that concerns these nodes. */
@@ -96,7 +99,8 @@ public record Aftermath(
                 idleFaults,
                 prefixHashes,
                 crashesLoseWrites,
-                longestTimeoutNanos);
+                longestTimeoutNanos,
+                cutLinks);
     }
 
     /** A copy whose facts have the form in which these events are stored, so that they can be compared. */
@@ -118,7 +122,8 @@ public record Aftermath(
                 idleFaults,
                 prefixHashes,
                 crashesLoseWrites,
-                longestTimeoutNanos);
+                longestTimeoutNanos,
+                cutLinks);
     }
 
     public boolean hadEffect(int fault) {

@@ -3,6 +3,7 @@ package dev.anachron.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.measure.BehindFor;
+import dev.anachron.check.measure.DivergedFor;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.net.URISyntaxException;
@@ -29,7 +30,11 @@ class CataloguesTest {
                                                 Measures.ALL.stream(),
                                                 Measures.BESIDE_AVAILABILITY.stream())
                                         .toList(),
-                                Stream.of(BehindFor.NAME, "ok-fraction", "throughput@c"))
+                                Stream.of(
+                                        BehindFor.NAME,
+                                        DivergedFor.NAME,
+                                        "ok-fraction",
+                                        "throughput@c"))
                         .stream()
                         .map(Object::getClass)
                         .distinct())

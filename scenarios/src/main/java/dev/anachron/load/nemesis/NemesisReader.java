@@ -72,8 +72,8 @@ public final class NemesisReader {
                             + " shard, while the others stay crashed, paused or cut off. Default: all."),
             new Key(
                     "converge-within",
-                    "Expects the nodes to agree this soon after the last fault: a bound for"
-                            + " converged-after."),
+                    "Expects requests to succeed and replicas to agree this soon after the last"
+                            + " fault: a bound for converged-after and diverged-for."),
             new Key("swarm", Syntax.keys(SWARM), "Draws parts of the set-up, too."));
 
     public static final List<String> KEYS = Key.names(DECLARED);

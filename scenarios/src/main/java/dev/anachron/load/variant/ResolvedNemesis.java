@@ -4,6 +4,7 @@ import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.measure.DivergedFor;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.nemesis.DrawnSetting;
 import dev.anachron.load.nemesis.Nemesis;
@@ -48,7 +49,6 @@ import org.jspecify.annotations.Nullable;
 public record ResolvedNemesis(Mapping tree, Drawn drawn) {
     private static final String NEMESIS = "nemesis";
     private static final String EXPECT = "expect";
-    private static final String CONVERGED = "converged-after";
     private static final String READS = "reads";
     private static final double ON_THRESHOLD = 0.5;
 
@@ -259,10 +259,14 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
         /** Adds the demand for convergence. Expectations of the scenario itself have precedence. */
         private Mapping withConvergence(Mapping tree) {
             Long within = nemesis.convergeNanos();
-            boolean alreadyExpected = tree.section(EXPECT).find(CONVERGED) != null;
-            return within == null || alreadyExpected
-                    ? tree
-                    : changed(tree, EXPECT + "." + CONVERGED, "<= " + SimTime.span(within));
+            Mapping demanding = tree;
+            for (String measure : List.of("converged-after", DivergedFor.NAME)) {
+                if (within != null && tree.section(EXPECT).find(measure) == null) {
+                    demanding = changed(
+                            demanding, EXPECT + "." + measure, "<= " + SimTime.span(within));
+                }
+            }
+            return demanding;
         }
     }
 }

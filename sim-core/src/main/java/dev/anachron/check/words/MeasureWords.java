@@ -75,6 +75,7 @@ public record MeasureWords(String noun, String singular, String clause) {
         addAmount("ok-fraction.min", "success rate of the worst kind of request", "");
         addAmount("throughput", "throughput", "");
         addAmount("converged-after", "time to converge", "");
+        addAmount("diverged-for", "time of disagreement", "replicas disagreed about a write for #");
         addAmount("behind-for", "time behind", "a node stayed behind for #");
         addAmount("stale-share", "share of stale reads", "# of reads were stale");
         addAmount("staleness.max", "max staleness", "reads were stale by up to #");

@@ -123,7 +123,8 @@ class LatencyAndStalenessTest {
                         new TreeSet<>(),
                         List.of(),
                         false,
-                        0));
+                        0,
+                        List.of()));
         return new Judged(
                 new Scenario.Variant(name, "", List.of(), setup, List.of()),
                 new Run(

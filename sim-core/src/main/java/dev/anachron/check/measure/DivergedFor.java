@@ -1,0 +1,115 @@
+package dev.anachron.check.measure;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Measure;
+import dev.anachron.check.lost.Losses;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.FaultType;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The longest time after the last fault for which running, connected replicas disagreed about one
+ * write. The facts of the nodes show that. Reads show it too, also for nodes that note no facts.
+ */
+public record DivergedFor() implements Measure {
+    public static final String NAME = "diverged-for";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String summary() {
+        return "The longest time after the last fault for which a running replica lacked a write"
+                + " that a connected one had, in milliseconds. It is measured only if `expect` or"
+                + " `converge-within` asks for it.";
+    }
+
+    @Override
+    public String unit() {
+        return "ms";
+    }
+
+    @Override
+    public double measure(Dossier run) {
+        long calmNanos = run.trace().lastEffectiveFaultNanos().orElse(0);
+        long longestNanos = 0;
+        boolean allConnected = true;
+        for (Dossier part : run.parts()) {
+            List<List<NodeId>> groups = connectedGroups(part);
+            for (List<NodeId> group : groups) {
+                longestNanos = Math.max(
+                        longestNanos, SpreadingWrites.longestNanos(part, group, calmNanos));
+            }
+            allConnected &= groups.equals(List.of(part.shard().nodes()));
+        }
+        // A read may lack a write that only an absent node has.
+        if (allConnected) {
+            longestNanos = Math.max(longestNanos, longestByReadsNanos(run, calmNanos));
+        }
+        return SimTime.toMillis(longestNanos);
+    }
+
+    /** The honest nodes that run in the end, in groups without a cut link. */
+    private static List<List<NodeId>> connectedGroups(Dossier part) {
+        Set<NodeId> absent = new LinkedHashSet<>(part.trace().aftermath().liars());
+        part.timeline().faults().stream()
+                .filter(fault -> fault.ended() == null)
+                .map(fault -> fault.began().description())
+                .filter(fault -> List.of(FaultType.HOLD, FaultType.JAM, FaultType.REMOVAL)
+                        .contains(fault.type()))
+                .forEach(fault -> absent.addAll(fault.parties()));
+        Set<List<NodeId>> cuts = new LinkedHashSet<>(part.trace().aftermath().cutLinks());
+        List<List<NodeId>> groups = new ArrayList<>();
+        for (NodeId node : part.shard().nodes()) {
+            if (absent.contains(node) || part.timeline().stop(node, part.endNanos()) != null) {
+                continue;
+            }
+            groups.stream()
+                    .filter(group ->
+                            group.stream().noneMatch(other -> cuts.contains(List.of(other, node))))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            group -> group.add(node),
+                            () -> groups.add(new ArrayList<>(List.of(node))));
+        }
+        return groups;
+    }
+
+    /** The longest time for which reads lacked a write that an earlier read had shown. */
+    private static long longestByReadsNanos(Dossier run, long calmNanos) {
+        // The replicas may well agree that a lost write is gone.
+        Set<String> withLosses = new TreeSet<>();
+        Losses.writes(run).forEach(write -> withLosses.add(write.command().key()));
+        Map<String, NavigableSet<Long>> freshNanos = new LinkedHashMap<>();
+        long longestNanos = 0;
+        for (ReadStaleness staleness : Staleness.of(run)) {
+            Operation read = staleness.read();
+            String key = read.command().key();
+            if (read.invokedNanos() < calmNanos || withLosses.contains(key)) {
+                continue;
+            }
+            NavigableSet<Long> fresh = freshNanos.computeIfAbsent(key, _ -> new TreeSet<>());
+            long sinceNanos = Math.max(calmNanos, read.invokedNanos() - staleness.staleNanos());
+            if (!staleness.stale()) {
+                fresh.add(read.invokedNanos());
+            } else if (fresh.higher(sinceNanos) != null) {
+                longestNanos = Math.max(longestNanos, read.invokedNanos() - sinceNanos);
+            }
+        }
+        return longestNanos;
+    }
+}
