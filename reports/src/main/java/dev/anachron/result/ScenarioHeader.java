@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** Adds, removes and reads the header comment of a stored scenario. It names Anachron's version and the format, so that any copy can be migrated. */
 public final class ScenarioHeader {
     /** The format of today's scenarios, in files and in links. */
-    public static final int FORMAT = 4;
+    public static final int FORMAT = 5;
 
     private static final String BEGINNING = "# Written by Anachron ";
     private static final Pattern LINE = Pattern.compile("(?m)^" + BEGINNING + ".*\\r?\\n");

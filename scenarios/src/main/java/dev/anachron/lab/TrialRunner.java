@@ -111,6 +111,9 @@ final class TrialRunner {
         for (String promise : promises) {
             if (variant.setup().usesLogs() && !Checkers.appliesToLogs(promise)) {
                 throw new IllegalArgumentException(ExpectReader.notOfLogs(promise));
+            } else if (variant.setup().measuring().omits(promise)) {
+                throw new IllegalArgumentException(
+                        variant.setup().measuring().omitted().get(promise));
             }
         }
         long seed = loaded.scenario().seed();

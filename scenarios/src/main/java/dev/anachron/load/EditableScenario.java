@@ -4,12 +4,14 @@ import dev.anachron.base.SimTime;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.FaultsReader;
+import dev.anachron.load.section.LimitsInMinutes;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Scalars;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
@@ -53,7 +55,11 @@ public final class EditableScenario {
 
     /** A draft of a scenario that may name the entries of these catalogues. */
     public static EditableScenario of(String yaml, Catalogues catalogues) {
-        return new EditableScenario((Mapping) parsed("", yaml), catalogues);
+        // Searches shorten the run, and a limit in minutes must not exceed it.
+        Mapping tree = Scalars.withTexts(
+                (Mapping) parsed("", yaml),
+                (keys, value) -> LimitsInMinutes.inSeconds(keys, Tree.textOf(value)));
+        return new EditableScenario(tree, catalogues);
     }
 
     /** A draft of another text, with the same catalogues. */

@@ -124,6 +124,7 @@ public final class Judgement {
         if (hasStorm(simulated) || isAsked(variant, Storm.PROMISE)) {
             checkers.add(NoStorms.CHECKER);
         }
+        checkers.removeIf(checker -> variant.setup().measuring().omits(checker.name()));
         return checkers;
     }
 

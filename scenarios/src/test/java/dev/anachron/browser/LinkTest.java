@@ -115,7 +115,7 @@ class LinkTest {
                     .contains("protocol: raft")
                     .doesNotContain("lenient");
             opened.click("Another seed").rested();
-            opened.until("location.hash.includes('&format=4&yaml=')");
+            opened.until("location.hash.includes('&format=5&yaml=')");
         }
     }
 

@@ -96,7 +96,7 @@ class StoredMistakesTest {
         ran(code, "merge", sweep, "--out", folder.resolve("merged"));
         assertThat(folder.resolve("merged/scenario.yaml"))
                 .content()
-                .contains("in format 4.", "9900%")
+                .contains("in format 5.", "9900%")
                 .doesNotContain("lenient");
     }
 

@@ -171,7 +171,7 @@ class RetransmissionTest {
     void theTimeoutDoubles() throws Exception {
         Run run = run(
                 LOSSY,
-                "clients=[{ name: c, workload: register, think: 1ms, timeout: 1m }]",
+                "clients=[{ name: c, workload: register, think: 1ms, timeout: 60s }]",
                 "duration=60s",
                 "network.loss=null",
                 "faults=[{ at: 0s, loss: { share: 30%, to: c } }]");

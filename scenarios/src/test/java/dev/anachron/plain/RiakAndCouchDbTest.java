@@ -159,7 +159,7 @@ class RiakAndCouchDbTest {
             Run run = Case.all("""
                 duration: 70s
                 cluster: { system: %s, nodes: 3 }
-                clients: [{ name: c, sees: n1, timeout: 2m }]
+                clients: [{ name: c, sees: n1, timeout: 120s }]
                 faults: [%s]
                 script: [{ at: 3s, client: c, write: { x: 1 } }]
                 """.formatted(system, faults)).get(0).run(1);

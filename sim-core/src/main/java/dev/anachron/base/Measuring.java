@@ -16,24 +16,43 @@ import java.util.function.Predicate;
  * @param groups the clients of each group and region
  * @param about the measure or promise that the scenario's question is about; empty if it names none
  * @param skipsElection whether the window begins after an ordinary first election, since the scenario gives no start
+ * @param omitted the measures and promises that the model of a system would get wrong, each with
+ *     the reason
  */
 public record Measuring(
         Interval window,
         long deadlineNanos,
         SortedMap<String, List<NodeId>> groups,
         String about,
-        boolean skipsElection) {
+        boolean skipsElection,
+        SortedMap<String, String> omitted) {
     public static final Measuring WHOLE_RUN = new Measuring(
             new Interval(0, SimTime.NEVER),
             0,
             Collections.unmodifiableSortedMap(new TreeMap<>()),
             "",
-            false);
+            false,
+            Collections.unmodifiableSortedMap(new TreeMap<>()));
 
     /** Copies the window with a later start. */
     public Measuring from(long nanos) {
         return new Measuring(
-                new Interval(nanos, window.toNanos()), deadlineNanos, groups, about, skipsElection);
+                new Interval(nanos, window.toNanos()),
+                deadlineNanos,
+                groups,
+                about,
+                skipsElection,
+                omitted);
+    }
+
+    /** A copy that omits these measures and promises. */
+    public Measuring omitting(SortedMap<String, String> reasons) {
+        return new Measuring(window, deadlineNanos, groups, about, skipsElection, reasons);
+    }
+
+    /** Whether no result may show this measure or promise. */
+    public boolean omits(String name) {
+        return omitted.containsKey(name);
     }
 
     /** The window as the scenario gave it, with the first election. */

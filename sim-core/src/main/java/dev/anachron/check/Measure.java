@@ -54,7 +54,7 @@ public interface Measure {
 
     /** The number with its caveats: whether it is only a lower bound, and how many operations failed. */
     default Measurement measurement(Dossier run) {
-        return marking(measure(run), run);
+        return marking(run.load().measuring().omits(name()) ? Double.NaN : measure(run), run);
     }
 
     /** As {@link #measurement}, for a number that is already known. */

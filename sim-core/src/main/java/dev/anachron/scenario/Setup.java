@@ -93,6 +93,12 @@ public record Setup(
         return !finalReads.equals(FinalReads.NONE);
     }
 
+    /** This set-up, measured in another way. */
+    public Setup with(Measuring other) {
+        return new Setup(
+                durationNanos, cluster, network, clients, script, faults, finalReads, other);
+    }
+
     /** This set-up with other faults. */
     public Setup with(List<PlannedFault> others) {
         return new Setup(

@@ -3,7 +3,7 @@ import { decodeBase64 } from './film.js';
 
 const LONGEST = 100000;
 /** The format of the scenario in a link, as in dev.anachron.result.ScenarioHeader. */
-export const FORMAT = 4;
+export const FORMAT = 5;
 /** The variant, its moment and its step, as in {@code variant-1@2.196114s/9}. Changes follow, each after an &. */
 const PLACE = /^(?:(variant-\d+)|([^@&]+)@(\d+(?:\.\d+)?)s(?:\/(\d+))?)?$/;
 

@@ -239,14 +239,16 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     /** The cost of isolation: the latency of transactions and the number of aborted attempts. */
     private static String cost(Judged judged) {
-        long aborts = (long) judged.measure("aborts");
+        double aborts = judged.measure("aborts");
         return Judgement.shown(judged.measure("latency.write.mean"), "ms") + " per transaction, "
                 + ShownLatency.of("latency.write.p99", judged.dossier())
                         .map(ShownLatency::value)
                         .map(p99 -> p99.over() ? p99.text() : Judgement.shown(p99.millis(), "ms"))
                         .orElse(Judgement.NOTHING)
-                + " for the slowest 1%; "
-                + Counts.of(aborts, "attempt") + " aborted";
+                + " for the slowest 1%"
+                + (Double.isNaN(aborts)
+                        ? ""
+                        : "; " + Counts.of((long) aborts, "attempt") + " aborted");
     }
 
     private static String staleReads(double count) {

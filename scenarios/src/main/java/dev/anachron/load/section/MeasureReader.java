@@ -73,7 +73,8 @@ public final class MeasureReader {
                 fields.read("deadline", Quantities::positiveDuration, 0L),
                 groups,
                 about,
-                builtIn && !fields.has("from"));
+                builtIn && !fields.has("from"),
+                new TreeMap<>());
     }
 
     private static void check(

@@ -91,7 +91,7 @@ final class StoredArrivals {
         return edit.toString();
     }
 
-    private static int offset(String text, SourcePosition place) {
+    static int offset(String text, SourcePosition place) {
         int start = 0;
         for (int line = 1; line < place.line(); line++) {
             start = text.indexOf('\n', start) + 1;

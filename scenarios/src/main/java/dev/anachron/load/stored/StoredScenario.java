@@ -48,7 +48,7 @@ public final class StoredScenario {
         if (format >= ScenarioHeader.FORMAT || source.rewritten() != null) {
             return source;
         }
-        String text = StoredPercentiles.inText(source.text());
+        String text = format < 4 ? StoredPercentiles.inText(source.text()) : source.text();
         return migrated(new Source(source.name(), text, source.file()), format);
     }
 
@@ -57,14 +57,18 @@ public final class StoredScenario {
             return source;
         }
         Problems notices = new Problems();
+        // The units come first, since the other steps load the scenario.
+        StoredUnits units = new StoredUnits(stored);
         StoredArrivals arrivals =
-                format < 3 ? new StoredArrivals(corrected(source, stored, notices)) : null;
-        Mapping migrated = fromFormat3(arrivals == null ? stored : arrivals.closed);
+                format < 3 ? new StoredArrivals(corrected(source, units.tree, notices)) : null;
+        Mapping closed = arrivals == null ? units.tree : arrivals.closed;
+        Mapping migrated = format < 4 ? fromFormat3(closed) : closed;
         if (migrated.equals(stored)) {
             return source;
         }
         Mapping today = withAuthorsText(stored, migrated);
-        String edited = arrivals == null ? source.text() : arrivals.added(source.text());
+        String withUnits = units.edited(source.text());
+        String edited = arrivals == null ? withUnits : arrivals.added(withUnits);
         return new Source(
                 source.name(),
                 text(source, edited, stored, today),

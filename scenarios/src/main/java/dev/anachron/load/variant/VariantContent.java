@@ -3,6 +3,8 @@ package dev.anachron.load.variant;
 import dev.anachron.load.document.SetupReader;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.DistanceNotices;
+import dev.anachron.load.section.LimitsInMinutes;
+import dev.anachron.load.section.SessionUpdates;
 import dev.anachron.load.section.UnusedSettings;
 import dev.anachron.load.systems.Refusals;
 import dev.anachron.load.systems.SystemInPlace;
@@ -32,6 +34,9 @@ public record VariantContent(
     public static VariantContent of(
             Mapping tree, long seed, Catalogues catalogues, Problems problems) {
         VariantContent content = withoutNotices(tree, seed, catalogues, problems);
+        if (content.setup != null) {
+            LimitsInMinutes.refuse(tree, content.setup.durationNanos(), problems);
+        }
         if (content.setup != null && problems.isEmpty()) {
             UnusedSettings.find(tree, content.setup, problems);
             DistanceNotices.find(tree, content.setup, problems);
@@ -39,7 +44,7 @@ public record VariantContent(
         return content;
     }
 
-    /** As {@link #of}, but does not look for settings without an effect. */
+    /** As {@link #of}, but does not look for slips and for settings without an effect. */
     public static VariantContent withoutNotices(
             Mapping tree, long seed, Catalogues catalogues, Problems problems) {
         ResolvedNemesis resolved =
@@ -47,7 +52,8 @@ public record VariantContent(
         SetupReader reader = new SetupReader(catalogues, problems);
         Setup setup = reader.setup(resolved.tree());
         if (setup != null && problems.isEmpty()) {
-            Refusals.find(tree, resolved.tree(), setup, problems);
+            SessionUpdates.refuse(resolved.tree(), setup, problems);
+            setup = Refusals.applied(tree, resolved.tree(), setup, problems);
         }
         return new VariantContent(
                 resolved,

@@ -192,6 +192,9 @@ final class Subject {
                                 + Nearest.expectation(promise, possible));
             } else if (calm.usesLogs() && !Checkers.appliesToLogs(promise)) {
                 throw new UnhuntableException(ExpectReader.notOfLogs(promise));
+            } else if (calm.measuring().omits(promise)) {
+                throw new UnhuntableException(
+                        Objects.requireNonNull(calm.measuring().omitted().get(promise)));
             }
         }
         // A program cannot state promises, so its facts ask for the invariants.

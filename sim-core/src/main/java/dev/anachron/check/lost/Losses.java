@@ -54,10 +54,18 @@ public final class Losses {
 
     /** Whether facts or reads show how many writes were lost. */
     public static boolean areKnown(Dossier run) {
-        return !writes(run).isEmpty() || ProvenLosses.areComplete(run);
+        return !areOmitted(run) && (!writes(run).isEmpty() || ProvenLosses.areComplete(run));
+    }
+
+    /** Whether the real system keeps writes that its model loses. Then no write counts as lost. */
+    private static boolean areOmitted(Dossier run) {
+        return run.load().measuring().omits("lost-writes");
     }
 
     private static List<LostWrite> find(Dossier run) {
+        if (areOmitted(run)) {
+            return List.of();
+        }
         if (run.parts().size() > 1 && !IsolationChecker.judges(run.history())) {
             return Lists.flatMap(run.parts(), part -> part.answer(QUESTION));
         }
