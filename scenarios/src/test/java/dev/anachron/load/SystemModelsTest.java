@@ -56,7 +56,7 @@ class SystemModelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1s, 2500ms, false", "1s, 7s, true", "5m, 35s, false", "5m, 45s, true"})
+    @CsvSource({"1s, 2500ms, false", "1s, 7s, true", "300s, 35s, false", "300s, 45s, true"})
     void zooKeeperGrantsSessionsOfTwoToTwentyTicks(String asked, String pause, boolean ends)
             throws Exception {
         Run run = run("""

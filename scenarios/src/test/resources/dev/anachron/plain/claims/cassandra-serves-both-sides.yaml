@@ -7,4 +7,4 @@ clients:
   - { name: bob, workload: register, consistency: ONE, rate: 30/s }
 faults: [{ at: 1s, for: 3s, partition: [[n1, n2, alice], [n3, n4, bob]] }]
 measure: { from: 1s, until: 4s }
-expect: { availability: "= 1", latency.read.max: "< 6ms", latency.write.max: "< 6ms", stale-share: "> 25", linearizable: violated }
+expect: { availability: "= 1", latency.read.max: "< 6ms", latency.write.max: "< 6ms", stale-share: "> 25%", linearizable: violated }

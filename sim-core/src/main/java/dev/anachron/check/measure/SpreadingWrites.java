@@ -212,9 +212,12 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
         }
         return past(held.last()) == null
                 ? held.last().compareTo(version) > 0
-                : held.stream()
-                        .map(this::past)
-                        .anyMatch(past -> past != null && past.covers(version));
+                : held.stream().anyMatch(sibling -> replaces(sibling, version));
+    }
+
+    private boolean replaces(Version sibling, Version version) {
+        VersionVector past = past(sibling);
+        return past != null && past.covers(version);
     }
 
     /** The versions that this one replaces; null if the greater version wins. */
