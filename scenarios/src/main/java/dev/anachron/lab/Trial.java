@@ -94,7 +94,10 @@ public final class Trial {
         runner.allTested();
     }
 
-    /** Fails if no seed breaks the promise: for a test that finds a known mistake. */
+    /**
+     * Fails if no seed breaks the promise: for a test that finds a known mistake. The message says
+     * whether the promise held, was undecided or untested, or does not apply.
+     */
     public void assertBreaks(String promise) {
         TrialRunner runner = new TrialRunner(promise);
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
@@ -102,6 +105,8 @@ public final class Trial {
                 return;
             }
         }
+        runner.allDecided();
+        runner.allTested();
         throw new AssertionError(promise + " is not violated with any seed between " + firstSeed
                 + " and " + lastSeed);
     }

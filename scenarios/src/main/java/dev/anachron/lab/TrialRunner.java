@@ -3,6 +3,7 @@ package dev.anachron.lab;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
+import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.section.ExpectReader;
@@ -48,6 +49,9 @@ final class TrialRunner {
     /** The reason why each promise has not been tested so far. */
     private final Map<String, String> untested = new LinkedHashMap<>();
 
+    /** The first run in which each promise neither held nor broke. */
+    private final Map<String, Loaded> undecided = new LinkedHashMap<>();
+
     TrialRunner(String... promises) {
         needOne(promises);
         this.promises = List.of(promises);
@@ -74,14 +78,22 @@ final class TrialRunner {
 
     /** Fails if a promise is broken or undecided. */
     void judge(Loaded loaded) {
+        judged(loaded).forEach((promise, verdict) -> {
+            if (verdict.status() != Status.VALID) {
+                throw new AssertionError(failureMessage(loaded, promise));
+            }
+        });
+    }
+
+    /** The verdicts of a run. It notes which promises the run has tested or left undecided. */
+    private Map<String, Verdict> judged(Loaded loaded) {
         Assessment assessed = assessed(loaded);
         IdleFaults faults = new IdleFaults(
                 assessed.run(), loaded.scenario().variants().getFirst().setup());
         assessed.verdicts().forEach((promise, verdict) -> {
-            if (verdict.status() != Status.VALID) {
-                throw new AssertionError(failureMessage(loaded, promise));
-            }
-            if (verdict.tested() && !faults.areAll()) {
+            if (verdict.status() == Status.UNKNOWN) {
+                undecided.putIfAbsent(promise, loaded);
+            } else if (verdict.tested() && !faults.areAll()) {
                 untested.remove(promise);
             } else {
                 untested.computeIfPresent(
@@ -89,11 +101,19 @@ final class TrialRunner {
                         (name, before) -> verdict.tested() ? faults.reason() : verdict.reason());
             }
         });
+        return assessed.verdicts();
     }
 
     boolean isBroken(Loaded loaded) {
-        return assessed(loaded).verdicts().values().stream()
+        return judged(loaded).values().stream()
                 .anyMatch(verdict -> verdict.status() == Status.INVALID);
+    }
+
+    /** Fails if a run could not decide a promise, as when it does not apply to the cluster. */
+    void allDecided() {
+        undecided.forEach((promise, loaded) -> {
+            throw new AssertionError(failureMessage(loaded, promise));
+        });
     }
 
     void allTested() {

@@ -11,6 +11,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Timer;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UnearnedPassTest {
@@ -71,6 +72,29 @@ class UnearnedPassTest {
                 .hasMessageStartingWith("'linearizable' does not apply to logs");
         assertThatThrownBy(() -> trial.assertBreaks("durability"))
                 .hasMessageStartingWith("'durability' does not apply to logs");
+    }
+
+    @Test
+    void aPromiseThatDoesNotApplyIsNotSaidToHold() {
+        Trial trial = Anachron.cluster("raft", 3)
+                .change("duration", "1s")
+                .clients(2, "register", "20/s")
+                .seeds(1, 2);
+
+        for (String promise : List.of("serializable", "snapshot-isolation")) {
+            assertThatThrownBy(() -> trial.assertBreaks(promise))
+                    .hasMessage(promise + " does not apply to this cluster and its clients");
+        }
+        assertThatThrownBy(() -> trial.assertBreaks("no-storms"))
+                .hasMessage("no-storms is not violated with any seed between 1 and 2");
+    }
+
+    @Test
+    void aPromiseThatNoRunTestedIsNotSaidToHold() {
+        Trial trial = Anachron.cluster("raft", 3).change("duration", "1s").seeds(1, 2);
+
+        assertThatThrownBy(() -> trial.assertBreaks("linearizable"))
+                .hasMessageStartingWith("linearizable was never put to the test");
     }
 
     @Test
