@@ -39,6 +39,9 @@ record Configuration(
         boolean finalReads,
         boolean damagesDisks) {
 
+    /** The share of configurations whose clients retry as written, since the hunt's retries can hide a lost request. */
+    private static final double WRITTEN_RETRIES = 0.15;
+
     static Configuration draw(Subject subject, RandomStream random) {
         Subject.Size size =
                 random.chance(0.3) ? subject.sizes.getFirst() : random.pick(subject.sizes);
@@ -57,7 +60,10 @@ record Configuration(
         }
         Obligation obligation = obligation(subject, calm, random);
         TimeScales scales = TimeScales.draw(subject, random);
+        // The clients' timeouts are meant for the written latency, so that stays with them.
+        boolean writtenTimes = random.chance(WRITTEN_RETRIES);
         if (!subject.scope.keeps(Scope.Part.LATENCY)
+                && !writtenTimes
                 && obligation.tolerated().contains(FailureMode.DELAY)) {
             draft = draft.with(
                     "network.latency", scales.latency(subject.timeoutsNanos.getFirst(), random));
@@ -90,8 +96,9 @@ record Configuration(
                                 .stream())
                 .toList();
         List<String> nodes = Parties.names(calm.cluster().nodes());
+        boolean keepsRetries = writtenTimes || subject.scope.keeps(Scope.Part.RETRIES);
         return new Configuration(
-                Load.drawn(draft, calm, subject, scales, random),
+                Load.drawn(draft, calm, subject, scales, keepsRetries, random),
                 calm,
                 scales,
                 kinds,

@@ -5,7 +5,6 @@ import static dev.anachron.search.hunt.FaultSampler.TREES;
 import dev.anachron.base.Command;
 import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
-import dev.anachron.base.SimTime;
 import dev.anachron.check.convergence.Convergence;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.nemesis.RandomFault;
@@ -38,7 +37,7 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
 
     /** The length of the run, which is enough for faults that strike late, and for the quiet time after them. */
     long durationNanos(Subject subject) {
-        return endNanos + 3 * subject.quietNanos() + SimTime.seconds(3);
+        return endNanos + subject.aftermathNanos();
     }
 
     /** This experiment without the kind of faults that the scenario's system refuses, if that makes it valid. */

@@ -3,6 +3,7 @@ package dev.anachron.search.hunt;
 import dev.anachron.engine.Run;
 import dev.anachron.fault.disk.DiskFault;
 import dev.anachron.history.Operation;
+import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Doubt;
 import dev.anachron.run.bounded.Assessment;
@@ -46,10 +47,11 @@ public final class HuntStatistics implements Serializable {
         undecided++;
     }
 
-    void add(Experiment experiment, Setup setup, RunResult result) {
+    /** Counts a run, whose set-up begins with the faults that the hunt has drawn. */
+    void add(List<RandomFault> drawn, Setup setup, RunResult result) {
         runs++;
         undecided += result instanceof RunResult.OutOfBudget ? 1 : 0;
-        Setup.Cluster cluster = experiment.configuration().calm().cluster();
+        Setup.Cluster cluster = setup.cluster();
         sizes.add(cluster.nodes().size() - cluster.shards().routers().size());
         Assessment ended = result.assessment();
         if (ended != null) {
@@ -60,9 +62,8 @@ public final class HuntStatistics implements Serializable {
             events += run.events();
             operations += run.history().operations().size();
             for (FaultReport fault : run.faults()) {
-                if (fault.hadEffect() && fault.planned() < experiment.faults().size()) {
-                    faults.merge(
-                            experiment.faults().get(fault.planned()).kind().text(), 1L, Long::sum);
+                if (fault.hadEffect() && fault.planned() < drawn.size()) {
+                    faults.merge(drawn.get(fault.planned()).kind().text(), 1L, Long::sum);
                     if (setup.faults().get(fault.planned()).fault() instanceof DiskFault disk) {
                         situations.add(
                                 disk.failureModes().contains(FailureMode.STORAGE_LOSS)

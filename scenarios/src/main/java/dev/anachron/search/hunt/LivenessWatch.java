@@ -47,6 +47,9 @@ final class LivenessWatch {
 
     private long backOffNanos;
 
+    /** The longest timeout of the clients that count. A request that a fault hit may wait that long. */
+    private final long timeoutNanos;
+
     /** The numbers of the faults that never end. */
     private final BitSet permanentFaults = new BitSet();
 
@@ -81,6 +84,10 @@ final class LivenessWatch {
         Kind(boolean reads) {
             this.reads = reads;
         }
+
+        boolean hasFailed() {
+            return !served && (attempts >= ATTEMPTS || (attempts == 0 && pending > 0));
+        }
     }
 
     /**
@@ -94,6 +101,7 @@ final class LivenessWatch {
         setup.clients().stream()
                 .filter(client -> isPatient(client, setup))
                 .forEach(client -> patientClients.add(client.settings().id()));
+        this.timeoutNanos = timeoutNanos(setup);
         this.kinds = Stream.of(true, false)
                 .filter(reads -> !patientClients.isEmpty())
                 .filter(reads ->
@@ -109,6 +117,18 @@ final class LivenessWatch {
                 && !setup.cluster().shards().divided()
                 && setup.faults().stream()
                         .noneMatch(fault -> fault.fault().type() == FaultType.REMOVAL);
+    }
+
+    private static long timeoutNanos(Setup setup) {
+        return setup.clients().stream()
+                .filter(client -> isPatient(client, setup))
+                .mapToLong(client -> client.settings().timeoutNanos())
+                .reduce(0, Math::max);
+    }
+
+    /** The time in which one client fails often enough for a stall, with its reads or with its changes. */
+    static long attemptsNanos(Setup setup) {
+        return 2 * ATTEMPTS * Math.min(timeoutNanos(setup), SimTime.seconds(60));
     }
 
     /** Whether a client keeps asking, can find a leader, and has the time to ask every node if it asks again at all. */
@@ -143,6 +163,8 @@ final class LivenessWatch {
         faultNanos = atNanos;
         quietNanos =
                 Math.max(quietNanos, Math.min(SimTime.LAST / BACK_OFFS, backOffNanos) * BACK_OFFS);
+        quietNanos =
+                Math.max(quietNanos, Math.min(SimTime.LAST / ATTEMPTS, timeoutNanos) * ATTEMPTS);
         for (Kind kind : kinds) {
             kind.served = false;
             kind.attempts = 0;
@@ -204,7 +226,7 @@ final class LivenessWatch {
                         client.region()))
                 .toList();
         return new Setup(
-                backNanos + 2 * quietNanos,
+                backNanos + 2 * quietNanos + attemptsNanos(setup),
                 setup.cluster(),
                 setup.network(),
                 clients,
@@ -212,7 +234,14 @@ final class LivenessWatch {
                 setup.faults());
     }
 
-    boolean isOverdue(long nowNanos) {
+    /** Whether a run that has not served may end. Clients with long timeouts need more time for their attempts. */
+    boolean hasWaitedEnough(long nowNanos) {
+        return isOverdue(nowNanos)
+                && (kinds.stream().anyMatch(Kind::hasFailed)
+                        || kinds.stream().allMatch(kind -> kind.served || kind.attempts == 0));
+    }
+
+    private boolean isOverdue(long nowNanos) {
         return Math.min(quietForNanos(nowNanos), nowNanos - drainedNanos) >= quietNanos;
     }
 
@@ -272,10 +301,7 @@ final class LivenessWatch {
     /** The stall at this moment; null if there is none. */
     @Nullable
     FailureSignature stall(long nowNanos) {
-        List<Kind> stalled = kinds.stream()
-                .filter(kind -> !kind.served
-                        && (kind.attempts >= ATTEMPTS || (kind.attempts == 0 && kind.pending > 0)))
-                .toList();
+        List<Kind> stalled = kinds.stream().filter(Kind::hasFailed).toList();
         if (!isOverdue(nowNanos)) {
             return null;
         }

@@ -106,6 +106,7 @@ final class Load {
             Setup calm,
             Subject subject,
             TimeScales scales,
+            boolean keepsRetries,
             RandomStream random) {
         int count = frame.size("clients");
         if (subject.scope.keeps(Scope.Part.LOAD) || count != calm.clients().size() || count == 0) {
@@ -136,7 +137,7 @@ final class Load {
                 long hastyNanos = Times.rounded(8 * stepNanos);
                 long timeoutNanos =
                         Times.rounded(retryNanos * (calm.cluster().nodes().size() + 2));
-                if (subject.scope.keeps(Scope.Part.RETRIES)) {
+                if (keepsRetries) {
                     client = paced(client, plan, gapNanos);
                 } else if (i > 0 && random.chance(0.15)) {
                     // A client that gives up soon piles operations up at a node that cannot commit

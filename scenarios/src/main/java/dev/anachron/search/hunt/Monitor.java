@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 /** Observes one run of a hunt: checks safety promises and recovery, records coverage, and ends the run at a violation or once it has recovered. */
 final class Monitor implements Observer {
 
+    /** Nodes that apply this many entries in a row without a client's command are not working off a backlog. */
+    private static final int EMPTY_ENTRIES_AT_MOST = 300;
+
     final LivenessWatch recovery;
     boolean endsAtBrokenRule;
 
@@ -40,7 +43,7 @@ final class Monitor implements Observer {
     private final Map<String, Guard> guards = new LinkedHashMap<>();
     private final ClusterState state;
 
-    /** Null when a finding is repeated. Then the run is as long as its scenario says. */
+    /** Null for a run that the hunt does not go on from. */
     private final @Nullable Coverage coverage;
 
     private final boolean coversByMessages;
@@ -49,12 +52,15 @@ final class Monitor implements Observer {
     /** By node, the epoch in which it led last. */
     private final Map<NodeId, Long> lastLedEpoch = new HashMap<>();
 
-    /** The last moment that the scenario names. */
+    /** The last moment that the scenario names, or a later one until which the run must go on. */
     private final long plannedNanos;
 
     private Guard.@Nullable Breach breach;
     private boolean threw;
     private long lastHash;
+
+    /** The entries that all nodes together have applied since the last command of a client. */
+    private long emptyEntries;
 
     /** The number of messages that clients sent. */
     long requests;
@@ -62,7 +68,7 @@ final class Monitor implements Observer {
     /** The end of a time without requests; 0 if there is none. */
     long restEndsNanos;
 
-    /** The last moment before that end at which a node stored or committed something, or answered a client. */
+    /** The last moment before that end at which a node stored or committed something for clients, or answered a client. */
     long workedNanos;
 
     Monitor(
@@ -70,6 +76,7 @@ final class Monitor implements Observer {
             Setup setup,
             List<String> promises,
             List<Command> demanded,
+            long leastNanos,
             @Nullable Coverage coverage) {
         this.subject = subject;
         this.shards = setup.cluster().shards();
@@ -87,7 +94,7 @@ final class Monitor implements Observer {
                 .reduce(
                         setup.endsWithReads()
                                 ? setup.durationNanos()
-                                : subject.longestTimeoutNanos(),
+                                : Math.max(leastNanos, subject.longestTimeoutNanos()),
                         Math::max);
         if (!Collections.disjoint(promises, Guard.PROMISES)) {
             shards.all().forEach(shard -> guards.put(shard.name(), new Guard(promises)));
@@ -107,7 +114,12 @@ final class Monitor implements Observer {
     public void noted(long atNanos, NodeId party, Fact fact) {
         checkSafety(party, new TraceEvent.Noted(atNanos, party, fact));
         recovery.noted(atNanos, party, fact);
-        if (atNanos < restEndsNanos && (Cue.of(fact) == Cue.APPEND || Cue.of(fact) == Cue.COMMIT)) {
+        if (fact instanceof Fact.Apply applied) {
+            emptyEntries = applied.command() == null ? emptyEntries + 1 : 0;
+        }
+        if (atNanos < restEndsNanos
+                && emptyEntries <= EMPTY_ENTRIES_AT_MOST
+                && (Cue.of(fact) == Cue.APPEND || Cue.of(fact) == Cue.COMMIT)) {
             workedNanos = atNanos;
         }
         if (coverage != null) {
@@ -237,12 +249,12 @@ final class Monitor implements Observer {
         if (breach != null || threw) {
             return true;
         }
-        if (coverage == null || nowNanos <= plannedNanos) {
+        if (nowNanos <= plannedNanos) {
             return false;
         }
         long quietNanos = recovery.quietForNanos(nowNanos);
         return recovery.demandsAnything()
-                ? recovery.isOverdue(nowNanos) || (quietNanos >= 0 && recovery.hasServed())
+                ? recovery.hasWaitedEnough(nowNanos) || (quietNanos >= 0 && recovery.hasServed())
                 : quietNanos >= 2 * subject.longestTimeoutNanos();
     }
 }

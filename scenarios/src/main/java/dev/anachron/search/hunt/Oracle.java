@@ -70,7 +70,13 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
      * @param coverage takes the states of a new run, which ends when the cluster has recovered; null for a run of full length
      */
     RunResult judge(Setup setup, long seed, @Nullable Coverage coverage) {
-        return judge(setup, seed, coverage, USUAL_LIMITS);
+        long leastNanos = coverage == null ? setup.durationNanos() : 0;
+        return judge(setup, seed, leastNanos, coverage, USUAL_LIMITS);
+    }
+
+    /** Runs a set-up for at least this long, and then until its cluster has served or stalled. */
+    RunResult judgeAtLeast(long nanos, Setup setup, long seed) {
+        return judge(setup, seed, nanos, null, USUAL_LIMITS);
     }
 
     /** The failure in a run of full length; null for none. */
@@ -79,13 +85,19 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         return judge(setup, seed, null).symptom();
     }
 
-    private RunResult judge(Setup setup, long seed, @Nullable Coverage coverage, RunLimits limits) {
+    private RunResult judge(
+            Setup setup,
+            long seed,
+            long leastNanos,
+            @Nullable Coverage coverage,
+            RunLimits limits) {
         List<String> promises = subject.requiredPromises.promises(setup);
         Monitor monitor = new Monitor(
                 subject,
                 setup,
                 promises,
                 mustRecover(setup) && !setup.endsWithReads() ? subject.demanded() : List.of(),
+                leastNanos,
                 coverage);
         monitor.endsAtBrokenRule = endsAtBrokenRule;
         RunResult result = observed(
@@ -97,7 +109,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         boolean multiplied = monitor.requests > USUAL_LIMITS.events() / 10
                 && SetupFailures.modes(setup).contains(FailureMode.DUPLICATION);
         return isLong && !multiplied && limits.equals(USUAL_LIMITS)
-                ? judge(setup, seed, coverage, EXTENDED_LIMITS)
+                ? judge(setup, seed, leastNanos, coverage, EXTENDED_LIMITS)
                 : result;
     }
 
@@ -174,8 +186,11 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         long quietNanos = stalled.quietNanos();
         for (long restNanos = quietNanos; ; restNanos *= 4) {
             Setup rested = stalled.rested(setup, run, restNanos);
-            Monitor monitor = new Monitor(subject, rested, List.of(), subject.demanded(), null);
-            monitor.restEndsNanos = run.simulatedNanos() + restNanos;
+            long backNanos = run.simulatedNanos() + restNanos;
+            long leastNanos = backNanos + 2 * quietNanos;
+            Monitor monitor =
+                    new Monitor(subject, rested, List.of(), subject.demanded(), leastNanos, null);
+            monitor.restEndsNanos = backNanos;
             Promises recovers = later -> new Assessment(
                     later, Map.of(), monitor.recovery.stall(later.simulatedNanos()), null);
             BoundedRun again = new BoundedRun(rested, run.seed(), EXTENDED_LIMITS, recovers);

@@ -3,6 +3,7 @@ package dev.anachron.search.hunt;
 import dev.anachron.base.RandomStream;
 import dev.anachron.engine.Run;
 import dev.anachron.load.EditableScenario;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.FailureSignature;
 import dev.anachron.run.bounded.RunResult;
@@ -16,9 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one round of a hunt: draws each experiment, fresh or from a rare state or broken rule of an earlier run, and collects distinct failures. */
+/**
+ * Runs one round of a hunt, and collects distinct failures. It draws each experiment, fresh or from
+ * a rare state or broken rule of an earlier run. The first round begins with the scenario as it is
+ * written, since the hunt's own clients and latencies can hide a mistake.
+ */
 final class RoundRunner {
 
     /** The first runs are all fresh: most states are still new then, so rare ones cannot be recognized. */
@@ -43,8 +49,8 @@ final class RoundRunner {
 
     private record WrongStep(Experiment experiment, long atNanos) {}
 
-    /** The experiment that is running, for another thread that gives this one up. */
-    private volatile @Nullable Experiment running;
+    /** The scenario that is running, for another thread that gives this one up. */
+    private volatile @Nullable Supplier<EditableScenario> running;
 
     /** Changes as long as runs go on. */
     private final AtomicLong pulse = new AtomicLong();
@@ -72,7 +78,9 @@ final class RoundRunner {
         Oracle oracle = new Oracle(subject, events -> pulse.lazySet(pulse.get() + 1), endsAtRule);
         long runs = round.runs();
         while (statistics.runs() < runs && (failedRuns.isEmpty() || all) && goesOn.getAsBoolean()) {
-            FailedRun failedRun = run(nextExperiment().accepted(subject), oracle);
+            FailedRun failedRun = round.first() + statistics.runs() == 0
+                    ? runAsWritten(oracle)
+                    : run(nextExperiment().accepted(subject), oracle);
             if (failedRun == null) {
                 continue;
             }
@@ -127,9 +135,26 @@ final class RoundRunner {
                 : sampler.continued(rare.experiment, rare.atNanos);
     }
 
+    /** Runs the scenario without faults; returns its run if it has a symptom. */
+    private @Nullable FailedRun runAsWritten(Oracle oracle) {
+        EditableScenario written = subject.withoutFaults;
+        Setup whole = written.setup().orElseThrow();
+        // A short run would end before it shows a stall. Final reads stay at their time.
+        long neededNanos = subject.aftermathNanos() + LivenessWatch.attemptsNanos(whole);
+        EditableScenario scenario = whole.endsWithReads() || whole.durationNanos() >= neededNanos
+                ? written
+                : written.withText("duration", Quantities.durationText(neededNanos));
+        running = () -> scenario;
+        Setup setup = scenario.setup().orElse(whole);
+        RunResult outcome = oracle.judgeAtLeast(whole.durationNanos(), setup, scenario.seed());
+        statistics.add(List.of(), setup, outcome);
+        return newFailure(() -> scenario, setup, outcome, oracle);
+    }
+
     /** Runs an experiment; returns its run if it has a new symptom. */
     private @Nullable FailedRun run(Experiment experiment, Oracle oracle) {
-        running = experiment;
+        Supplier<EditableScenario> scenario = () -> experiment.draft(subject);
+        running = scenario;
         Setup setup = reader.setup(experiment).orElse(null);
         if (setup == null) {
             statistics.addInvalid();
@@ -137,27 +162,40 @@ final class RoundRunner {
         }
         coverage.begin(experiment);
         RunResult outcome = oracle.judge(setup, experiment.seed(), coverage);
-        statistics.add(experiment, setup, outcome);
-        Assessment ended = outcome.assessment();
-        Run run = ended == null ? null : ended.run();
-        Map<String, Long> rules = new LinkedHashMap<>();
-        if (run != null) {
-            var brokenSteps = run.trace().aftermath().steps().broken();
-            brokenSteps.forEach((rule, step) -> rules.put(rule.text(), step.atNanos()));
-        }
-        for (long atNanos : rules.values()) {
+        statistics.add(experiment.faults(), setup, outcome);
+        for (long atNanos : momentsOfBrokenRules(outcome).values()) {
             if (wrongSteps.stream().noneMatch(known -> known.atNanos() == atNanos)) {
                 wrongSteps.add(new WrongStep(experiment, atNanos));
             }
         }
+        return newFailure(scenario, setup, outcome, oracle);
+    }
+
+    /** When each rule first broke, by its name. */
+    private static Map<String, Long> momentsOfBrokenRules(RunResult outcome) {
+        Map<String, Long> rules = new LinkedHashMap<>();
+        Assessment ended = outcome.assessment();
+        if (ended != null) {
+            var brokenSteps = ended.run().trace().aftermath().steps().broken();
+            brokenSteps.forEach((rule, step) -> rules.put(rule.text(), step.atNanos()));
+        }
+        return rules;
+    }
+
+    /** The failed run; null unless its symptom is new. Writing the scenario takes time. */
+    private @Nullable FailedRun newFailure(
+            Supplier<EditableScenario> scenario, Setup setup, RunResult outcome, Oracle oracle) {
         FailureSignature symptom = outcome.symptom();
         if (symptom == null
                 || brokenRules.stream().anyMatch(known -> known.symptom().isLike(symptom))) {
             return null;
         }
+        Assessment ended = outcome.assessment();
+        Run run = ended == null ? null : ended.run();
+        Map<String, Long> rules = momentsOfBrokenRules(outcome);
         long endNanos = rules.getOrDefault(
                 symptom.subject(), run == null ? setup.durationNanos() : run.simulatedNanos());
-        EditableScenario cut = experiment.draft(subject).until(setup, endNanos);
+        EditableScenario cut = scenario.get().until(setup, endNanos);
         FailedRun summary = new FailedRun(0, symptom, "", List.of(), Set.of()).reducedTo(cut);
         if (failedRuns.stream().anyMatch(summary::repeats)) {
             return null;
@@ -165,8 +203,8 @@ final class RoundRunner {
         List<String> broken = new ArrayList<>();
         if (subject.scope.all() && run != null) {
             broken.addAll(rules.keySet());
-            broken.addAll(oracle.broken(
-                    setup.lasting(endNanos + subject.quietNanos()), experiment.seed()));
+            broken.addAll(
+                    oracle.broken(setup.lasting(endNanos + subject.quietNanos()), run.seed()));
         }
         return new FailedRun(
                 // Runs beyond the round continue the one that broke a rule, and have its number.
@@ -188,14 +226,14 @@ final class RoundRunner {
 
     /** The result if the run that is under way never ends. */
     Round.Result hung(String why) {
-        Experiment experiment = running;
-        if (experiment == null) {
+        Supplier<EditableScenario> scenario = running;
+        if (scenario == null) {
             return Round.Result.withoutRuns();
         }
         FailedRun hung = new FailedRun(
                 round.first() + statistics.runs() + 1,
                 FailureSignature.abort(why),
-                experiment.draft(subject).yaml(),
+                scenario.get().yaml(),
                 List.of(),
                 Set.of());
         return new Round.Result(new HuntStatistics(), List.of(hung));

@@ -42,6 +42,7 @@ import dev.anachron.text.Nearest;
 import dev.anachron.text.SourcePosition;
 import dev.anachron.trace.Storm;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,12 +59,10 @@ import org.jspecify.annotations.Nullable;
  * and kinds of faults. It is immutable.
  */
 final class Subject {
-    /** The keys that a hunt replaces, and those that describe other runs. */
-    private static final List<String> REPLACED = List.of(
+    /** The keys that no run of a hunt keeps: the faults, and those that describe other runs. */
+    private static final List<String> DROPPED = List.of(
             "faults",
             "nemesis",
-            FinalReadsReader.KEY,
-            "script",
             "expect",
             "published",
             "question",
@@ -84,6 +83,10 @@ final class Subject {
     private final @Nullable Setup withFinalReads;
 
     final Scope scope;
+
+    /** The scenario as it is written, but without faults. A hunt runs it first. */
+    final EditableScenario withoutFaults;
+
     final EditableScenario draft;
     final Setup calm;
     final RequiredPromises requiredPromises;
@@ -129,12 +132,12 @@ final class Subject {
         List<Expectation> expected = expectations(written);
         Setup whole = read(written);
         this.withFinalReads = whole.endsWithReads() ? whole : null;
-        EditableScenario bare = SingleClients.of(written, whole);
-        for (String key : REPLACED) {
+        EditableScenario bare = SingleClients.of(written, whole)
+                .with("cluster." + ClusterReader.ON_EXCEPTION, "crash");
+        for (String key : DROPPED) {
             bare = bare.without(key);
         }
-        this.draft =
-                Load.prepared(bare.with("cluster." + ClusterReader.ON_EXCEPTION, "crash"), scope);
+        this.draft = Load.prepared(bare.without(FinalReadsReader.KEY).without("script"), scope);
         this.calm = read(draft);
         Tree system = draft.at("cluster." + SystemInPlace.KEY);
         this.hasRefusals = system != null
@@ -151,6 +154,10 @@ final class Subject {
         this.stated = limits.isEmpty()
                 && requiredPromises.obligations(calm).stream().allMatch(Obligation::stated);
         this.sizes = sizes();
+        EditableScenario sized = ofAllowedSize(bare);
+        this.withoutFaults = sized.at("seed") == null
+                ? sized.with("seed", TREES.of(ScenarioReader.SEED))
+                : sized;
         this.varied = varied();
         this.kinds = scope.faults().isEmpty() ? kinds() : scope.faults();
         this.thresholds = thresholds();
@@ -250,6 +257,11 @@ final class Subject {
         return Times.rounded(QUIET_TIMEOUTS * longestTimeoutNanos());
     }
 
+    /** The time that a run may need after its faults: for those that strike late, and to recover. */
+    long aftermathNanos() {
+        return 3 * quietNanos() + SimTime.seconds(3);
+    }
+
     /** The commands whose kinds must be served again. Clients with sessions may wait by design, as a second candidate does. */
     List<Command> demanded() {
         if (!scope.judges(Scope.LIVENESS)) {
@@ -270,14 +282,14 @@ final class Subject {
             return scope.nodes().stream()
                     .distinct()
                     .sorted()
-                    .map(this::resized)
+                    .map(nodes -> resized(draft, nodes))
                     .map(scenario -> new Size(scenario, read(scenario)))
                     .toList();
         }
         int written = calm.cluster().nodes().size();
         List<Size> sizes = new ArrayList<>();
         for (int nodes : mayResize() ? SIZES : List.<Integer>of()) {
-            EditableScenario other = resized(nodes);
+            EditableScenario other = resized(draft, nodes);
             other.setup()
                     .filter(this::promisesAsMuch)
                     .ifPresent(setup -> sizes.add(new Size(other, setup)));
@@ -288,14 +300,27 @@ final class Subject {
         return List.copyOf(sizes);
     }
 
-    private EditableScenario resized(int nodes) {
+    /**
+     * The scenario with a size that the user allows. If it is invalid, as is a script that names a
+     * missing node, the hunt's own draft takes its place.
+     */
+    private EditableScenario ofAllowedSize(EditableScenario scenario) {
+        List<Integer> allowed = scope.nodes();
+        EditableScenario sized =
+                allowed.isEmpty() || allowed.contains(calm.cluster().nodes().size())
+                        ? scenario
+                        : resized(scenario, Collections.min(allowed));
+        return sized.setup().isPresent() ? sized : sizes.getFirst().draft();
+    }
+
+    private EditableScenario resized(EditableScenario scenario, int nodes) {
         Trees trees = new Trees(SourcePosition.option("--nodes " + nodes));
-        if (!(draft.at("cluster.nodes") instanceof Tree.Items)) {
-            return draft.with("cluster.nodes", trees.of(nodes));
+        if (!(scenario.at("cluster.nodes") instanceof Tree.Items)) {
+            return scenario.with("cluster.nodes", trees.of(nodes));
         }
         // Clients and programs may rely on the names.
         List<String> names = Parties.names(calm.cluster().nodes());
-        EditableScenario fewer = draft;
+        EditableScenario fewer = scenario;
         for (String name : names.subList(Math.min(nodes, names.size()), names.size())) {
             fewer = fewer.withoutParty(name);
         }
