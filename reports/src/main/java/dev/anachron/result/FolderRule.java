@@ -131,13 +131,12 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
         return target.relativize(file).toString().replace(File.separatorChar, '/');
     }
 
-    /** Lists the files of the folder that will replace this one. Then copies a repeated scenario and all files of the user into it. */
-    void complete(Path fresh, List<String> paths) throws IOException {
+    /** Lists the files of the folder that will replace this one, and copies a repeated scenario into it. */
+    void list(Path fresh, List<String> paths) throws IOException {
         WrittenFiles list = written.forFolder(fresh);
         for (String path : paths) {
             list.add(path, fresh.resolve(path));
         }
-        keepOthersIn(fresh);
         for (String path : written.paths()) {
             if (stays(path)) {
                 Files.copy(
@@ -146,8 +145,6 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
                         LinkOption.NOFOLLOW_LINKS,
                         StandardCopyOption.REPLACE_EXISTING);
                 list.copy(path, written);
-            } else if (written.isKnownByName(path) && !path.startsWith(UNFINISHED)) {
-                EarlierCopies.keep(target.resolve(path), fresh.resolve(path), fresh.resolve(path));
             }
         }
         // A result that is made again from its own scenario still belongs to the user's file.
@@ -156,6 +153,53 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
                         ? written.origin()
                         : InputFiles.origin());
         list.store();
+    }
+
+    /** Keeps a copy of each file that the user may have edited, in the folder that will replace this one. */
+    void keepEditableIn(Path fresh) throws IOException {
+        for (String path : written.paths()) {
+            if (!stays(path) && written.isKnownByName(path) && !path.startsWith(UNFINISHED)) {
+                EarlierCopies.keep(target.resolve(path), fresh.resolve(path), fresh.resolve(path));
+            }
+        }
+    }
+
+    /**
+     * Moves the user's files to another folder with the same result, and deletes this one.
+     *
+     * @return false if the other folder has different files of these names; then both stay
+     */
+    boolean mergeInto(Path twin) throws IOException {
+        List<Path> missing = new ArrayList<>();
+        for (Path other : userFiles(target)) {
+            try (Stream<Path> all = Files.walk(other)) {
+                for (Path source :
+                        all.filter(file -> !StoredFolders.isSystemFile(file)).toList()) {
+                    Path copy = twin.resolve(pathOf(source));
+                    if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
+                        missing.add(source);
+                    } else if (!areAlike(source, copy)) {
+                        return false;
+                    }
+                }
+            }
+        }
+        for (Path source : missing) {
+            Path copy = twin.resolve(pathOf(source));
+            Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+            Files.copy(source, copy, LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        FreshFolder.delete(target);
+        return true;
+    }
+
+    /** Whether both are folders, or files with the same content. */
+    private static boolean areAlike(Path one, Path other) throws IOException {
+        return Files.isDirectory(one, LinkOption.NOFOLLOW_LINKS)
+                ? Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)
+                : Files.isRegularFile(one)
+                        && Files.isRegularFile(other, LinkOption.NOFOLLOW_LINKS)
+                        && Files.mismatch(one, other) < 0;
     }
 
     /** Copies the user's files into the folder that will replace this one, and fails if one has the name of a new file. */

@@ -169,18 +169,25 @@ final class FreshFolder implements AutoCloseable {
         return fresh.resolve(path);
     }
 
-    /** Replaces the old folder, keeping the user's files. The old folder is deleted, unless it is to be {@linkplain EarlierResults moved aside}. */
+    /**
+     * Replaces the old folder, and takes over the user's files. The folder of another experiment is
+     * {@linkplain EarlierResults moved aside} instead, and the user's files stay in it.
+     */
     void swap(FolderRule rule) throws IOException {
         unlessEnded(() -> {
-            rule.complete(fresh, List.copyOf(paths));
+            rule.list(fresh, List.copyOf(paths));
             if (EarlierResults.isOfAnotherOrigin(rule, fresh)) {
                 Path aside = EarlierResults.placeBeside(target);
                 replace(aside);
-                delete(aside.resolve(
-                        SweepFolder.UNFINISHED)); // the unfinished runs belong to the new sweep
+                // The unfinished runs belong to the new sweep.
+                delete(aside.resolve(SweepFolder.UNFINISHED));
+                EarlierResults.keepOnce(rule, aside);
             } else {
+                rule.keepOthersIn(fresh);
+                rule.keepEditableIn(fresh);
                 replace();
             }
+            EarlierResults.takeBackRepeated(rule);
         });
     }
 

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers, per thread, which files the running command has read as its scenario, data or history,
  * so that no output replaces or removes them. It also holds the origin of the command's results, a
- * checksum that identifies the experiment.
+ * checksum that identifies the experiment, and the moves of earlier results that this has caused.
  */
 public final class InputFiles implements AutoCloseable {
     private static final ThreadLocal<@Nullable InputFiles> CURRENT = new ThreadLocal<>();
 
     private final Set<Path> read = new LinkedHashSet<>();
     private final Set<Path> repeated = new LinkedHashSet<>();
+    private final List<EarlierResults.Move> moves = new ArrayList<>();
     private String origin = "";
 
     private InputFiles() {}
@@ -63,6 +64,15 @@ public final class InputFiles implements AutoCloseable {
     /** The origin of the command's results; empty if the user chose the folder. */
     static String origin() {
         return current().origin;
+    }
+
+    static void addMove(EarlierResults.Move move) {
+        current().moves.add(move);
+    }
+
+    /** The earlier results that the command has moved. */
+    public static List<EarlierResults.Move> moves() {
+        return List.copyOf(current().moves);
     }
 
     /** The real paths of all inputs. A link counts, and so does its target. */

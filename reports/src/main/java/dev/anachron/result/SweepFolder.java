@@ -73,6 +73,12 @@ public final class SweepFolder implements AutoCloseable {
     /** Locked while this sweep runs. */
     private @Nullable FileChannel lockFile;
 
+    private enum Start {
+        FRESH,
+        RESUME,
+        MERGE
+    }
+
     private SweepFolder(Path named, Path target, Design design) {
         this.named = named;
         this.target = target;
@@ -85,19 +91,33 @@ public final class SweepFolder implements AutoCloseable {
     /**
      * Begins or resumes a sweep.
      *
-     * @param resume whether to continue an interrupted one
-     * @throws CannotWriteException if the folder is used for something else or has an unfinished
-     *     sweep that should not be resumed, or on an I/O error
+     * @param resume whether to keep the runs that the folder has, finished or not
+     * @throws CannotWriteException if the folder is used for something else, has an unfinished
+     *     sweep that should not be resumed, or has another sweep than the one to resume; or on an
+     *     I/O error
      */
     public static SweepFolder begin(Path named, Design design, boolean resume)
+            throws CannotWriteException {
+        return begin(named, design, resume ? Start.RESUME : Start.FRESH);
+    }
+
+    /** Begins a merge. It starts over if an earlier one was killed, since its parts have all runs. */
+    public static SweepFolder beginMerge(Path named, Design design) throws CannotWriteException {
+        return begin(named, design, Start.MERGE);
+    }
+
+    private static SweepFolder begin(Path named, Design design, Start start)
             throws CannotWriteException {
         SweepFolder folder = new SweepFolder(named, ResultFolder.resolved(named), design);
         try {
             if (Files.isDirectory(folder.unfinished())) {
                 folder.lock();
             }
-            folder.checkCanBegin(resume);
+            folder.checkCanBegin(start);
             folder.open();
+            if (start == Start.MERGE) {
+                folder.restart();
+            }
             return folder;
         } catch (CannotWriteException e) {
             folder.close();
@@ -128,9 +148,9 @@ public final class SweepFolder implements AutoCloseable {
                 "another sweep is running in " + named + "; wait for it, or choose another --out");
     }
 
-    private void checkCanBegin(boolean resume) throws IOException, CannotWriteException {
+    private void checkCanBegin(Start start) throws IOException, CannotWriteException {
         FolderRule.check(named, KIND, this::ownFiles);
-        if (Files.exists(unfinished()) && !resume) {
+        if (Files.exists(unfinished()) && start == Start.FRESH) {
             throw new CannotWriteException(named
                     + " holds an unfinished sweep; go on with it by --resume, or remove "
                     + named.resolve(UNFINISHED));
@@ -159,12 +179,30 @@ public final class SweepFolder implements AutoCloseable {
             }
         } else if (FreshFolder.names(unfinished()).stream().anyMatch(SweepFolder::hasRuns)) {
             discardRuns(named.resolve(UNFINISHED) + " no longer says which sweep it holds");
-        } else if (resume && !Files.exists(unfinished()) && Files.exists(target.resolve(SUMMARY))) {
-            Design done = StoredSweep.read(named).design();
-            wasFinished = isOfThisVersion(done)
-                    && done.isLike(design)
-                    && done.inputs().equals(design.inputs());
+        } else if (start == Start.RESUME && Files.exists(target.resolve(SUMMARY))) {
+            checkIsSame(StoredSweep.read(named).design());
+            wasFinished = true;
         }
+    }
+
+    /** Refuses to resume a finished sweep that this one would replace by other runs. */
+    private void checkIsSame(Design done) throws CannotWriteException {
+        Optional<String> changed = done.inputs().difference(design.inputs());
+        String why;
+        if (!done.command().equals(design.command())) {
+            why = "it is another one: " + done.command();
+        } else if (!done.part().equals(design.part())) {
+            why = "it is another part, " + done.part().index() + " of "
+                    + done.part().of();
+        } else if (!isOfThisVersion(done)) {
+            why = "another build of Anachron made it, version " + done.version();
+        } else if (changed.isPresent() || !done.isLike(design)) {
+            why = changed.orElse("the scenario") + " has changed since";
+        } else {
+            return;
+        }
+        throw new CannotWriteException("cannot resume the finished sweep in " + named + ": " + why
+                + "; choose another --out, or leave out --resume to start again");
     }
 
     private boolean isOfThisVersion(Design other) {
@@ -320,8 +358,8 @@ public final class SweepFolder implements AutoCloseable {
         Files.delete(file);
     }
 
-    /** Drops the runs so far. A merge starts over, since its parts have all runs. */
-    public void restart() throws IOException {
+    /** Drops the runs so far. */
+    private void restart() throws IOException {
         finishedSeeds = 0;
         for (int cell = 0; cell < design.cells().size(); cell++) {
             truncate(cell);

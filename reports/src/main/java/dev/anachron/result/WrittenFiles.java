@@ -106,6 +106,10 @@ final class WrittenFiles {
                 : List.of();
     }
 
+    String kind() {
+        return kind;
+    }
+
     /** The origin of the folder's result; empty if it is not known. */
     String origin() {
         return origin;

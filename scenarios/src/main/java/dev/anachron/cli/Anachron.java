@@ -248,7 +248,7 @@ final class Anachron {
             throw new ParameterException(selected, e.getMessage());
         }
         InputFiles inputs = InputFiles.protect();
-        try (inputs) {
+        try {
             ownCode.forEach(InputFiles::add);
             protocols.programs().forEach(program -> checkTools(program, selected));
             return new RunLast().execute(parsed);
@@ -256,6 +256,7 @@ final class Anachron {
             if (selected.getCommand() instanceof Subcommand command) {
                 command.tellReplaced();
             }
+            inputs.close();
             protocols
                     .remarks()
                     .forEach(remark -> selected.getErr().println("Note: " + remark + "."));

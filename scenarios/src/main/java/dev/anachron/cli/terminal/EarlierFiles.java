@@ -3,6 +3,7 @@ package dev.anachron.cli.terminal;
 import dev.anachron.base.Enumerations;
 import dev.anachron.result.EarlierCopies;
 import dev.anachron.result.EarlierResults;
+import dev.anachron.result.InputFiles;
 import dev.anachron.result.StoredFolders;
 import dev.anachron.result.SweepFolder;
 
@@ -24,15 +25,9 @@ import java.util.stream.Stream;
  * @param identity what tells this result from a different one; empty if the folder has no result
  * @param names the paths within it; those of folders end with a slash
  * @param copies the files that were kept under another name before
- * @param aside the place to which the folder may be moved
  */
 public record EarlierFiles(
-        Path named,
-        Path folder,
-        String identity,
-        List<String> names,
-        List<Path> copies,
-        Path aside) {
+        Path named, Path folder, String identity, List<String> names, List<Path> copies) {
     private static final int NAMED_AT_MOST = 12;
 
     public static EarlierFiles in(Path named) {
@@ -51,12 +46,11 @@ public record EarlierFiles(
                                         + (Files.isDirectory(path) ? "/" : ""))
                                 .sorted()
                                 .toList(),
-                        EarlierCopies.in(folder),
-                        EarlierResults.placeBeside(folder));
+                        EarlierCopies.in(folder));
             }
         } catch (IOException | UncheckedIOException e) {
             // There is no earlier result.
-            return new EarlierFiles(named, named, "", List.of(), List.of(), named);
+            return new EarlierFiles(named, named, "", List.of(), List.of());
         }
     }
 
@@ -70,12 +64,37 @@ public record EarlierFiles(
 
     /** Says what the command has moved, replaced or removed. A removed folder is listed without its files. */
     public void tellReplaced(PrintWriter to) {
-        if (!identity.isEmpty() && Files.exists(aside)) {
-            to.println("anachron: notice: " + named + " held another experiment, which is now in "
-                    + named.resolveSibling(Objects.requireNonNull(aside.getFileName())));
-            to.flush();
-            return;
+        boolean movedAside = false;
+        for (EarlierResults.Move move : InputFiles.moves()) {
+            if (isThisFolder(move.from())) {
+                movedAside = true;
+                to.println("anachron: notice: " + named
+                        + " held another experiment, which is now in " + beside(move.to()));
+            } else if (isThisFolder(move.to())) {
+                to.println("anachron: notice: " + beside(move.from())
+                        + " held the same result, and is now merged into " + named);
+            }
         }
+        if (!movedAside) {
+            tellChanges(to);
+        }
+        to.flush();
+    }
+
+    /** Whether a real path is this folder, which another command may have created meanwhile. */
+    private boolean isThisFolder(Path real) {
+        try {
+            return real.equals(named.toRealPath());
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    private Path beside(Path real) {
+        return named.resolveSibling(Objects.requireNonNull(real.getFileName()));
+    }
+
+    private void tellChanges(PrintWriter to) {
         List<String> gone = names.stream()
                 .filter(name -> !Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS))
                 .filter(name ->
@@ -99,6 +118,5 @@ public record EarlierFiles(
             to.println("anachron: notice: files that you may have edited are kept as "
                     + Enumerations.first(NAMED_AT_MOST, kept));
         }
-        to.flush();
     }
 }

@@ -99,8 +99,7 @@ public final class Merge {
                 first.scenario().text()));
         Variables variables = VariablesReader.of(scenario, design);
         List<Lines> lines = new ArrayList<>();
-        try (SweepFolder folder = SweepFolder.begin(out, design, true)) {
-            folder.restart(); // an earlier merge may have been killed
+        try (SweepFolder folder = SweepFolder.beginMerge(out, design)) {
             for (StoredSweep part : parts) {
                 lines.add(part.lines());
             }

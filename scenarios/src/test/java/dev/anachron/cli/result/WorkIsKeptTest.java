@@ -50,12 +50,81 @@ class WorkIsKeptTest {
     void theResultOfAnotherFileMovesAside() throws Exception {
         run("week1/task.yaml");
         assertThat(run("week2/task.yaml")).contains("now in " + Path.of("out/task/1-earlier"));
-        run("week1/task.yaml");
-        assertThat(results()).containsExactly("1", "1-earlier", "1-earlier-2");
+        assertThat(run("week1/task.yaml"))
+                .contains(
+                        "now in " + Path.of("out/task/1-earlier-2"),
+                        Path.of("out/task/1-earlier") + " held the same result");
+        assertThat(results()).containsExactly("1", "1-earlier-2");
         assertThat(stored("1/scenario.yaml")).contains("First?");
-        assertThat(stored("1-earlier/scenario.yaml")).contains("First?");
         assertThat(stored("1-earlier-2/scenario.yaml")).contains("Second?");
         assertThat(ran("replay @out/task/1-earlier-2").code()).isZero();
+    }
+
+    @Test
+    void alternatingSweepsKeepTwoFoldersWithTheirOwnFiles() throws Exception {
+        String quick = SWEEP + " --set network.latency=1ms,2ms";
+        String slow = SWEEP + " --set network.latency=3ms,4ms";
+        inProject(quick);
+        put("seeds-1-2/charts/quick.txt");
+        inProject(slow);
+        put("seeds-1-2/charts/talk/slow.txt");
+        inProject(quick);
+        inProject(slow);
+        assertThat(results()).containsExactly("seeds-1-2", "seeds-1-2-earlier");
+        assertThat(userFiles())
+                .containsExactlyInAnyOrder(
+                        "seeds-1-2/charts/talk/slow.txt", "seeds-1-2-earlier/charts/quick.txt");
+    }
+
+    @Test
+    void anEarlierFolderThatTheUserWorksInStaysTheOnlyOne() throws Exception {
+        run("week1/task.yaml");
+        run("week2/task.yaml");
+        put("1-earlier/notes.txt");
+        run("week1/task.yaml");
+        assertThat(run("week2/task.yaml")).containsPattern("which is now in out.task.1-earlier\\R");
+        assertThat(results()).containsExactly("1", "1-earlier");
+        assertThat(userFiles()).containsExactly("1-earlier/notes.txt");
+    }
+
+    @Test
+    void anEarlierResultStaysIfItDiffersOrIsRead() throws Exception {
+        run("week1/task.yaml");
+        run("week2/task.yaml");
+        run("week1/task.yaml --set network.latency=7ms");
+        run("out/task/1-earlier");
+        assertThat(results()).contains("1-earlier", "1-earlier-2");
+        assertThat(stored("1-earlier/scenario.yaml")).contains("First?").doesNotContain("7ms");
+    }
+
+    @Test
+    void twoFilesOfTheUserWithOneNameBothStay() throws Exception {
+        inProject(SWEEP);
+        put("seeds-1-2/charts/notes.txt");
+        inProject(SWEEP + " --set cluster.nodes=5");
+        Path earlier = project.resolve("out/task/seeds-1-2-earlier");
+        Path away = Files.move(earlier, project.resolve("away"));
+        inProject(SWEEP);
+        Files.writeString(project.resolve("out/task/seeds-1-2/charts/notes.txt"), "newer");
+        Files.move(away, earlier.resolveSibling("seeds-1-2-earlier-2"));
+        inProject(SWEEP);
+        assertThat(stored("seeds-1-2/charts/notes.txt")).isEqualTo("newer");
+        assertThat(stored("seeds-1-2-earlier-2/charts/notes.txt")).isEqualTo("mine");
+    }
+
+    private void put(String path) throws IOException {
+        Path file = project.resolve("out/task").resolve(path);
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, "mine");
+    }
+
+    private List<String> userFiles() throws IOException {
+        Path all = project.resolve("out/task");
+        try (Stream<Path> files = Files.walk(all)) {
+            return files.map(file -> all.relativize(file).toString().replace('\\', '/'))
+                    .filter(path -> path.endsWith(".txt"))
+                    .toList();
+        }
     }
 
     @Test
@@ -91,7 +160,7 @@ class WorkIsKeptTest {
     void aSweepWithOtherOptionsMovesAside() throws Exception {
         inProject(SWEEP + " --set cluster.nodes=3,5");
         String runs = stored("seeds-1-2/sweep.jsonl");
-        inProject(SWEEP + " --resume");
+        inProject(SWEEP);
         write("week1", "Edited?");
         inProject(SWEEP + " --shard 1/2");
         inProject(SWEEP);

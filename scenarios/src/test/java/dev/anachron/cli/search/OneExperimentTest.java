@@ -99,7 +99,7 @@ class OneExperimentTest {
     }
 
     @Test
-    void aFinishedSweepIsRepeatedOnlyIfItsScenarioHasChanged() throws IOException {
+    void aFinishedSweepIsResumedOnlyIfItIsTheSame() throws IOException {
         given("small-sweep");
         sweep("a");
         JsonNode before = summary();
@@ -108,8 +108,29 @@ class OneExperimentTest {
                 .contains("nothing was left to run")
                 .doesNotContain("ran ", "replaced");
         assertThat(summary()).isEqualTo(before);
+        for (String other : List.of("--seeds 1..3", "--set network.latency=1ms,2ms")) {
+            assertRefused(sweep("a --resume " + other), "it is another one: anachron sweep");
+        }
+        assertRefused(sweep("a --resume --shard 1/2"), "it is another part, 1 of 1");
         edit("nodes: 3", "nodes: 5");
-        assertThat(sweep("a --resume").err()).contains("ran 4 runs", "replaced a different result");
+        assertRefused(sweep("a --resume"), "the scenario or one of its data files has changed");
+        assertThat(summary()).isEqualTo(before);
+        assertThat(sweep("a").err()).contains("ran 4 runs", "replaced a different result");
+    }
+
+    private void assertRefused(Ran ran, String why) {
+        assertThat(ran.code()).isEqualTo(Exit.USAGE);
+        assertThat(ran.err()).contains("cannot resume the finished sweep in", why);
+        assertThat(folder.resolve("a/unfinished")).doesNotExist();
+    }
+
+    @Test
+    void aMergeReplacesAFinishedSweep() throws IOException {
+        given("small-sweep");
+        sweep("a --seeds 1");
+        sweep("b --seeds 1..2 --shard 1/2");
+        sweep("c --seeds 1..2 --shard 2/2");
+        assertThat(ran("merge ~/b ~/c --out ~/a").err()).contains("replaced a different result");
     }
 
     @Test
