@@ -198,7 +198,7 @@ public final class HistoryView {
         if (!faults.isEmpty()) {
             text += " Meanwhile: " + String.join("; ", faults) + ".";
         }
-        long atNanos = operation.invokedNanos();
+        long atNanos = judged.dossier().asRecorded(operation).invokedNanos();
         return new VariantView.Step(
                 timeline.moment(Math.max(0, atNanos)), atNanos, operation.id(), text);
     }

@@ -4,6 +4,7 @@ import dev.anachron.check.lost.NothingLost;
 import dev.anachron.history.History;
 import dev.anachron.observation.FaultReport;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     null if they are used
  * @param lines the line of each operation's beginning, by its number in the history; 0 for added
  *     operations
+ * @param moved the file's times of the operations that have others in the history, by their numbers
  * @param kept the checker that no item of its sets, counters or queues was lost; null if it does not apply
  * @param notes sentences about how the file was understood
  * @param faults the faults that the test's nemesis recorded
@@ -29,6 +31,7 @@ public record ReadHistory(
         @Nullable String remark,
         History history,
         List<Integer> lines,
+        Map<Integer, RecordedTimes> moved,
         @Nullable NothingLost kept,
         KnownOrder order,
         List<String> notes,
@@ -45,14 +48,14 @@ public record ReadHistory(
     /** A copy without {@link #kept}, so that the order of its changes is judged, and not only whether one is lost. */
     public ReadHistory inOrder() {
         return new ReadHistory(
-                file, format, type, versioned, remark, history, lines, null, order, notes, premises,
-                faults);
+                file, format, type, versioned, remark, history, lines, moved, null, order, notes,
+                premises, faults);
     }
 
     /** A copy with another form of the history, read from the same file. */
     public ReadHistory with(History other) {
         return new ReadHistory(
-                file, format, type, versioned, remark, other, lines, kept, order, notes, premises,
-                faults);
+                file, format, type, versioned, remark, other, lines, moved, kept, order, notes,
+                premises, faults);
     }
 }

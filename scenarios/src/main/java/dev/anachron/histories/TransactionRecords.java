@@ -3,6 +3,7 @@ package dev.anachron.histories;
 import dev.anachron.base.NodeId;
 import dev.anachron.observation.FaultReport;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,11 @@ public interface TransactionRecords {
     /** The file's words for a transaction that is no list of reads and writes, such as a transfer. */
     default Optional<String> words(int transaction) {
         return Optional.empty();
+    }
+
+    /** The file's times of the transactions whose {@link #call} has others, by their numbers. */
+    default Map<Integer, RecordedTimes> moved() {
+        return Map.of();
     }
 
     /** Null for a transaction that the file does not have. */

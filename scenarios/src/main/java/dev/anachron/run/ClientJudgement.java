@@ -83,7 +83,13 @@ public final class ClientJudgement {
             long durationNanos) {
         History seen = ClientView.of(history);
         return measured(
-                variant(name, nodes, durationNanos), seen, faults, findings(seen), true, true);
+                variant(name, nodes, durationNanos),
+                seen,
+                Map.of(),
+                faults,
+                findings(seen),
+                true,
+                true);
     }
 
     /** The findings that answer the question about a history, unless the user asks for others. */
@@ -113,20 +119,22 @@ public final class ClientJudgement {
     /**
      * Adds the measures to findings.
      *
+     * @param recorded the operations that the history has at other times, by their numbers
      * @param ordered whether the history shows which operations ended before others began
      * @param timed whether it also shows when
      */
     static Judged measured(
             Scenario.Variant variant,
             History history,
+            Map<Integer, Operation> recorded,
             List<FaultReport> faults,
             List<Finding> findings,
             boolean ordered,
             boolean timed) {
         History sent = history.with(Lists.filter(
                 history.operations(), operation -> operation.process() != Operation.BEFORE_ALL));
-        Dossier withoutInitial = Dossier.ofClients(sent);
-        Dossier withInitial = Dossier.ofClients(history);
+        Dossier withoutInitial = Dossier.ofClients(sent, recorded);
+        Dossier withInitial = Dossier.ofClients(history, recorded);
         List<Measured> measures = Stream.of(
                         measures(COUNTS, withoutInitial, true),
                         measures(WAIT_MEASURES, withoutInitial, timed),

@@ -10,6 +10,7 @@ import dev.anachron.check.txn.Transactions;
 import dev.anachron.histories.Format;
 import dev.anachron.histories.KnownOrder;
 import dev.anachron.histories.ReadHistory;
+import dev.anachron.histories.RecordedTimes;
 import dev.anachron.histories.TransactionRecords;
 import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.history.History;
@@ -21,6 +22,8 @@ import dev.anachron.report.Judged.Finding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
@@ -31,7 +34,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the report of the {@code check} command from a recorded history and its verdicts. It shifts the times for the charts and adds measures. */
 public record FileReport(
-        History history, List<FaultReport> faults, KnownOrder order, HistoryReport.Source source) {
+        History history,
+        Map<Integer, RecordedTimes> moved,
+        List<FaultReport> faults,
+        KnownOrder order,
+        HistoryReport.Source source) {
     /** A file's transactions may have any values, so their text comes from the file and not from statements. */
     private static final Command TRANSACTION = new Command.Transaction(List.of());
 
@@ -47,6 +54,7 @@ public record FileReport(
         }
         return new FileReport(
                 read.history(),
+                read.moved(),
                 read.faults(),
                 read.order(),
                 new HistoryReport.Source(
@@ -65,6 +73,7 @@ public record FileReport(
                 .toList();
         return new FileReport(
                 new History(operations),
+                read.records().moved(),
                 read.records().faults(),
                 read.order(),
                 new HistoryReport.Source(
@@ -128,7 +137,11 @@ public record FileReport(
             List<Finding> deciding,
             String version,
             String command) {
-        long firstNanos = sent().mapToLong(Operation::invokedNanos).min().orElse(0);
+        long firstNanos = LongStream.concat(
+                        sent().mapToLong(Operation::invokedNanos),
+                        moved.values().stream().mapToLong(RecordedTimes::invokedNanos))
+                .min()
+                .orElse(0);
         long lastNanos = sent().mapToLong(operation -> operation.returnedNanos() == SimTime.NEVER
                         ? operation.invokedNanos()
                         : operation.returnedNanos())
@@ -162,6 +175,7 @@ public record FileReport(
         Judged judged = ClientJudgement.measured(
                 ClientJudgement.variant(name, nodes, endNanos),
                 retimed(shift),
+                timed ? asRecorded(shift) : Map.of(),
                 faults.stream()
                         .filter(fault ->
                                 fault.atNanos() <= lastNanos && fault.untilNanos() >= originNanos)
@@ -204,7 +218,7 @@ public record FileReport(
     }
 
     private History retimed(LongUnaryOperator shift) {
-        LongUnaryOperator time = nanos -> nanos == SimTime.NEVER ? nanos : shift.applyAsLong(nanos);
+        LongUnaryOperator time = nanos -> shifted(nanos, shift);
         return new History(
                 history.operations().stream()
                         .map(operation -> operation.at(
@@ -215,6 +229,22 @@ public record FileReport(
                         false,
                         Long.MIN_VALUE,
                         time.applyAsLong(history.circumstances().finalReadsNanos())));
+    }
+
+    /** The moved operations at the times of the file, by their numbers. */
+    private Map<Integer, Operation> asRecorded(LongUnaryOperator shift) {
+        Map<Integer, Operation> recorded = new TreeMap<>();
+        moved.forEach((id, times) -> recorded.put(
+                id,
+                history.operation(id)
+                        .at(
+                                shifted(times.invokedNanos(), shift),
+                                shifted(times.returnedNanos(), shift))));
+        return recorded;
+    }
+
+    private static long shifted(long nanos, LongUnaryOperator shift) {
+        return nanos == SimTime.NEVER ? nanos : shift.applyAsLong(nanos);
     }
 
     private static FaultReport retimed(FaultReport fault, LongUnaryOperator shift, long lastNanos) {

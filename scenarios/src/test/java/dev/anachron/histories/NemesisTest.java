@@ -33,6 +33,15 @@ class NemesisTest {
             :stop-node "a"; :start-node "a"; :kill-node "b"; :restart-node "b" => stop node a 1-2; kill node b 3-4
             :start-partition-ring nil; :kill "a"; :heal nil => partition ring 1-3; kill a 2-
             :check-clock-offsets nil; :bump-clock {"a" 5}; :reset-clock ["a"]; :grow "d" => bump clock a 2-3; grow d 4-4
+            :isolate-then-rejoin nil; :isolate-then-rejoin "done" => isolate then rejoin done 1-2
+            :isolate-then-rejoin nil; :isolate-then-rejoin nil; :heal nil => isolate then rejoin 1-2
+            :split-briefly nil; :split-briefly nil; :start-partition nil; :stop-partition nil; :heal nil => split briefly 1-2; partition 3-4
+            :crash-leader nil; :crash-leader nil; :skew-clock nil; :skew-clock nil => crash leader 1-2; skew clock 3-4
+            :pause-and-resume "a"; :pause-and-resume "a"; :stop-then-start "b"; :stop-then-start "b" => pause and resume a 1-2; stop then start b 3-4
+            :kill "a"; :kill-restart "b"; :kill-restart "b" => kill a 1-; kill restart b 2-3
+            :pause "a"; :pause "a"; :strobe-clock "b"; :strobe-clock "b" => pause a 1-; strobe clock b 3-
+            :isolate "a"; :isolate "a"; :heal nil; :isolate "b" => isolate a 1-3; isolate b 4-
+            :kill-node "a"; :kill-node "b"; :restart-node "a" => kill node a 1-3; kill node b 2-
             :fault-began "crash a"; :fault-began "crash b"; :fault-ended "crash a" => crash a 1-3; crash b 2-
             """)
     void faultsBeginAndEnd(String events, String faults) throws Exception {

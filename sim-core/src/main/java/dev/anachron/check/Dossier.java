@@ -49,6 +49,9 @@ public final class Dossier {
     private final Map<Question<?>, Object> answers = new LinkedHashMap<>();
     private @Nullable List<Dossier> parts;
 
+    /** The operations that a file recorded at other times than the history has, by their numbers. */
+    private Map<Integer, Operation> recorded = new LinkedHashMap<>();
+
     /**
      * A question to the history and the trace. It should be a constant of the class that answers
      * it.
@@ -90,6 +93,22 @@ public final class Dossier {
     /** The input for measures that may use only the values and times that clients saw. */
     public static Dossier ofClients(History history) {
         return new Dossier(Trace.NONE.shards().all().getFirst(), history, Trace.NONE, true, null);
+    }
+
+    /**
+     * As {@link #ofClients(History)}, for a history whose times were moved to fit its order.
+     *
+     * @param recorded the moved operations at their recorded times, by their numbers
+     */
+    public static Dossier ofClients(History history, Map<Integer, Operation> recorded) {
+        Dossier dossier = ofClients(history);
+        dossier.recorded = recorded;
+        return dossier;
+    }
+
+    /** An operation at its recorded times. They give its latency, but not its order among others. */
+    public Operation asRecorded(Operation operation) {
+        return recorded.isEmpty() ? operation : recorded.getOrDefault(operation.id(), operation);
     }
 
     /** Whether nothing is known about the inside of the nodes. */
@@ -204,6 +223,7 @@ public final class Dossier {
 
     private Dossier retainedIn(@Nullable Dossier newWhole) {
         Dossier copy = new Dossier(shard, history, trace, clientsOnly, newWhole);
+        copy.recorded = recorded;
         copy.answers.putAll(answers);
         copy.answers.keySet().removeIf(question -> !(question instanceof Retained));
         if (parts != null && trace.shards().divided()) {

@@ -10,8 +10,9 @@ public final class TimedEvidence {
 
     /** A read counts at its invocation, and an acknowledged change at its return. */
     public static Evidence of(Operation operation, OperationWords words) {
-        long invoked = operation.invokedNanos();
-        long returned = operation.returnedNanos();
+        Operation recorded = words.asRecorded(operation);
+        long invoked = recorded.invokedNanos();
+        long returned = recorded.returnedNanos();
         return new Evidence(
                 operation.id(),
                 operation.ok() && !operation.isRead() ? returned : invoked,

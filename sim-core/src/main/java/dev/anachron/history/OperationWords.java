@@ -30,6 +30,11 @@ public interface OperationWords {
         return SimTime.moment(nanos);
     }
 
+    /** The operation at the times that its file gives, which may contradict the history's order. */
+    default Operation asRecorded(Operation operation) {
+        return operation;
+    }
+
     /** {@code c1 read x → 3}. */
     default String text(Operation operation) {
         return operation.client().owner() + " " + withResult(operation);

@@ -7,19 +7,21 @@ import dev.anachron.base.Value;
 import dev.anachron.histories.Format;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
+import dev.anachron.histories.RecordedTimes;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
-
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Words operations as their history file does. A lock, for example, is checked as a register, but its proofs say "acquire" and "release".
  * With {@code columns}, the file has no times, so a moment is named by its column.
  */
-record FileWords(ObjectType type, boolean columns) implements OperationWords {
+record FileWords(ObjectType type, boolean columns, Map<Integer, RecordedTimes> moved)
+        implements OperationWords {
     static FileWords of(ReadHistory read) {
-        return new FileWords(read.type(), read.format() == Format.LANES);
+        return new FileWords(read.type(), read.format() == Format.LANES, read.moved());
     }
 
     /** Returns a copy of a history whose proofs will use the words of its file. */
@@ -52,6 +54,14 @@ record FileWords(ObjectType type, boolean columns) implements OperationWords {
     @Override
     public String moment(long nanos) {
         return columns ? "column " + nanos / SimTime.MILLI : SimTime.moment(nanos);
+    }
+
+    @Override
+    public Operation asRecorded(Operation operation) {
+        RecordedTimes times = moved.get(operation.id());
+        return times == null
+                ? operation
+                : operation.at(times.invokedNanos(), times.returnedNanos());
     }
 
     /** An operation with its result, for pictures. */

@@ -2,13 +2,15 @@ package dev.anachron.histories.event;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.RecordedTimes;
 import dev.anachron.observation.FaultReport;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a time to each event of a history, such that times never contradict the order of the events. The file's {@code :time} may: until
+ * Gives a time to each event of a history, such that times never contradict the order of its operations. The file's {@code :time} may: until
  * 2020, Jepsen read the clock before it ordered the events, and some tests write 0 or -1 for every event. The file's times are used unless
  * some are missing, many are far out of order, or one is a second late; then events are a millisecond apart.
  */
@@ -22,7 +24,17 @@ public final class Moments {
     private final Times units;
     private final TimeOrder order;
     private final Nemesis nemesis = new Nemesis();
-    private long[] times = new long[1 << 10];
+    private final boolean realTime;
+
+    /** The events at which operations begin. Without the order of real time, that may be any. */
+    private final BitSet calls = new BitSet();
+
+    /** The times of the file. */
+    private long[] recorded = new long[1 << 10];
+
+    /** The times for verdicts, once they are settled. */
+    private long[] times = new long[0];
+
     private int eventCount;
 
     /** Whether Anachron wrote the history. Then events with equal times happened at the same time. */
@@ -32,6 +44,7 @@ public final class Moments {
 
     public Moments(Times units, KnownOrder known, Findings findings) {
         this.units = units;
+        this.realTime = known.realTime();
         this.order = new TimeOrder(known, findings);
     }
 
@@ -40,10 +53,11 @@ public final class Moments {
         long nanos = units.nanos(event);
         // A log has one order, that of its lines, whatever its clock did.
         order.take(event, event.loggedNanos() == Recorded.UNKNOWN ? nanos : Recorded.UNKNOWN);
-        if (eventCount == times.length) {
-            times = Arrays.copyOf(times, 2 * eventCount);
+        if (eventCount == recorded.length) {
+            recorded = Arrays.copyOf(recorded, 2 * eventCount);
         }
-        times[eventCount] = nanos;
+        recorded[eventCount] = nanos;
+        calls.set(eventCount, !realTime || event.typeKeyword().equals(":invoke"));
         fromAnachron |= event.more(":client") != null;
         return eventCount++;
     }
@@ -68,6 +82,22 @@ public final class Moments {
         return times[event];
     }
 
+    /**
+     * The file's times for the operation between two events; null unless they are usable and differ
+     * from the settled ones.
+     *
+     * @param end negative if the operation has none
+     */
+    public @Nullable RecordedTimes moved(int call, int end) {
+        boolean kept = recorded[call] == times[call] && (end < 0 || recorded[end] == times[end]);
+        if (remark != null || kept) {
+            return null;
+        }
+        long invokedNanos = Math.max(0, recorded[call]);
+        return new RecordedTimes(
+                invokedNanos, end < 0 ? SimTime.NEVER : Math.max(invokedNanos, recorded[end]));
+    }
+
     /** The time of a nemesis event just before this client event: {@code ownNanos} if the file's times are used, or else the time of that client event. */
     long between(int event, long ownNanos) {
         if (remark == null && ownNanos != Recorded.UNKNOWN) {
@@ -80,16 +110,17 @@ public final class Moments {
     void settle(List<Recorded> operations) {
         settle();
         for (Recorded operation : operations) {
-            operation.invokedNanos = at((int) operation.invokedNanos);
-            if (operation.returnedNanos != SimTime.NEVER) {
-                operation.returnedNanos = at((int) operation.returnedNanos);
-            }
+            int call = (int) operation.invokedNanos;
+            int end = operation.returnedNanos == SimTime.NEVER ? -1 : (int) operation.returnedNanos;
+            operation.invokedNanos = at(call);
+            operation.returnedNanos = end < 0 ? SimTime.NEVER : at(end);
+            operation.moved = moved(call, end);
         }
     }
 
     /** The time of each event: the file's if it can be used, otherwise one millisecond per event. */
     private long[] settledTimes() {
-        long[] moments = Arrays.copyOf(times, eventCount);
+        long[] moments = Arrays.copyOf(recorded, eventCount);
         remark = whyUnusable(moments);
         if (remark != null) {
             for (int i = 0; i < eventCount; i++) {
@@ -97,8 +128,14 @@ public final class Moments {
             }
             return moments;
         }
+        long gapNanos = fromAnachron ? 0 : 1;
+        long afterCallsNanos = 0;
+        long afterAllNanos = 0;
         for (int i = 0; i < eventCount; i++) {
-            moments[i] = Math.max(moments[i], i == 0 ? 0 : moments[i - 1] + (fromAnachron ? 0 : 1));
+            // No verdict depends on the order of two ends, so an end only follows the calls.
+            moments[i] = Math.max(moments[i], calls.get(i) ? afterAllNanos : afterCallsNanos);
+            afterAllNanos = Math.max(afterAllNanos, moments[i] + gapNanos);
+            afterCallsNanos = calls.get(i) ? afterAllNanos : afterCallsNanos;
         }
         return moments;
     }

@@ -23,8 +23,15 @@ public final class Nemesis {
     /** An event of the nemesis; {@code place} is the number of clients' events before it. */
     private record Seen(Event event, long nanos, int place) {}
 
-    /** A fault that has not ended, with its index among all faults; {@code left} has the nodes that it still affects. */
-    private record Open(int number, NemesisOperation began, FaultType type, Set<String> left) {}
+    /**
+     * A fault that a later operation may end.
+     *
+     * @param number its index among all faults
+     * @param left the nodes that it still affects
+     * @param lasts whether it goes on if nothing ends it; otherwise it ended with its operation
+     */
+    private record Open(
+            int number, NemesisOperation began, FaultType type, Set<String> left, boolean lasts) {}
 
     public void take(Event event, long nanos, int place) {
         events.add(new Seen(event, nanos, place));
@@ -33,37 +40,46 @@ public final class Nemesis {
     /** The faults; one that never ends lasts until {@link SimTime#NEVER}. */
     public List<FaultReport> faults(Moments moments) {
         List<NemesisOperation> operations = operations(moments);
-        Set<String> servers = servers(operations);
+        Set<String> servers = servers(
+                operations.stream().filter(operation -> !operation.saysWhole()).toList());
         List<FaultReport> faults = new ArrayList<>();
         List<Open> open = new ArrayList<>();
+        Set<List<String>> endedNames = new HashSet<>();
         for (NemesisOperation operation : operations) {
             boolean isServerAction = operation.type() == FaultType.OTHER
+                    && !operation.saysWhole()
                     && servers.contains(operation.subject())
                     && (operation.saysBegin() || operation.words().contains("stop"));
             FaultType type = isServerAction ? FaultType.CRASH : operation.type();
             if (!(isServerAction ? operation.saysBegin() : operation.saysEnd())) {
-                boolean lasts = operation.saysBegin()
-                        || type != FaultType.OTHER
-                        || isEnded(operation, operations);
+                boolean lasts =
+                        operation.saysLasting() || isServerAction || isEnded(operation, operations);
                 Open fault = new Open(
-                        faults.size(), operation, type, operation.value().nodes());
+                        faults.size(), operation, type, operation.value().nodes(), lasts);
                 faults.add(report(fault, lasts ? SimTime.NEVER : operation.toNanos()));
-                if (lasts) {
+                if (lasts || (type != FaultType.OTHER && !operation.saysWhole())) {
                     open.add(fault);
                 }
                 continue;
             }
-            List<Open> candidates = faultsMeantBy(operation, type, open);
+            List<Open> meant = faultsMeantBy(operation, type, open);
+            List<Open> candidates = lastingOrAll(meant);
+            open.removeIf(fault -> meant.contains(fault) && !candidates.contains(fault));
             if (candidates.isEmpty() && operation.words().contains("restart")) {
                 faults.add(report(
-                        new Open(faults.size(), operation, FaultType.RESTART, Set.of()),
+                        new Open(faults.size(), operation, FaultType.RESTART, Set.of(), false),
                         operation.toNanos()));
             }
             for (Open fault : endedAmong(operation, candidates)) {
                 faults.set(fault.number(), report(fault, operation.toNanos()));
                 open.remove(fault);
+                endedNames.add(fault.began().words());
             }
         }
+        // If such faults needed an end before, the last ones need one, too.
+        open.stream()
+                .filter(fault -> endedNames.contains(fault.began().words()))
+                .forEach(fault -> faults.set(fault.number(), report(fault, SimTime.NEVER)));
         return faults;
     }
 
@@ -131,6 +147,12 @@ public final class Nemesis {
     private static boolean isEnded(NemesisOperation operation, List<NemesisOperation> operations) {
         return operations.stream()
                 .anyMatch(other -> other.saysEnd() && other.subject().equals(operation.subject()));
+    }
+
+    /** An end that has a beginning of its own says nothing about the other faults. */
+    private static List<Open> lastingOrAll(List<Open> candidates) {
+        List<Open> lasting = candidates.stream().filter(Open::lasts).toList();
+        return lasting.isEmpty() ? candidates : lasting;
     }
 
     /** The open faults that an ending operation is about. */

@@ -27,6 +27,12 @@ record NemesisOperation(List<String> words, NemesisValue value, long fromNanos, 
             FaultType.PAUSE, Set.of("pause", "paused", "resume", "unpause"),
             FaultType.CLOCK, Set.of("clock", "clocks", "bump", "strobe", "reset")));
 
+    /** The names that begin a lasting fault although they do not say so. */
+    private static final Set<String> LASTING =
+            Set.of("kill", "crash", "pause", "bump clock", "strobe clock");
+
+    private static final Set<String> REVIVES = Set.of("restart", "resume", "unpause");
+
     static NemesisOperation of(Event event, long nanos) {
         Edn function = event.function();
         String name = function == null ? "" : function.name().toLowerCase(Locale.ROOT);
@@ -62,12 +68,28 @@ record NemesisOperation(List<String> words, NemesisValue value, long fromNanos, 
         return words.equals(List.of("fault", "began")) || words.equals(List.of("fault", "ended"));
     }
 
+    /** Whether the name has a fault and its end, as {@code :isolate-then-rejoin} and {@code :kill-restart} do. */
+    boolean saysWhole() {
+        String first = words.getFirst();
+        if (ENDS.contains(first)) {
+            return first.equals("stop") && words.contains("start");
+        }
+        return words.contains("then")
+                || (words.contains("and") && words.stream().anyMatch(ENDS::contains))
+                || (LASTING.contains(first) && words.stream().anyMatch(REVIVES::contains));
+    }
+
     boolean saysBegin() {
-        return words.stream().anyMatch(BEGINS::contains);
+        return !saysWhole() && words.stream().anyMatch(BEGINS::contains);
     }
 
     boolean saysEnd() {
-        return !saysBegin() && words.stream().anyMatch(ENDS::contains);
+        return !saysWhole() && !saysBegin() && words.stream().anyMatch(ENDS::contains);
+    }
+
+    /** Whether the name shows that the fault outlasts its operation, even if nothing ends it. */
+    boolean saysLasting() {
+        return saysBegin() || LASTING.contains(String.join(" ", words));
     }
 
     /** The words that the beginning and the end of a fault share. */

@@ -2,6 +2,7 @@ package dev.anachron.histories.event;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.histories.Function;
+import dev.anachron.histories.RecordedTimes;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Processes.Client;
 import dev.anachron.history.Outcome;
@@ -39,6 +40,9 @@ public final class Recorded {
     public long invokedNanos;
     /** The number of the event that ends the operation, until {@link Moments} replaces it by its time. */
     public long returnedNanos = SimTime.NEVER;
+
+    /** The times of the file; null unless {@link Moments} has moved them. */
+    public @Nullable RecordedTimes moved;
 
     public Outcome outcome = Outcome.INFO;
 

@@ -7,6 +7,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.histories.Function;
 import dev.anachron.histories.ObjectType;
+import dev.anachron.histories.RecordedTimes;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.edn.Values;
 import dev.anachron.histories.event.Findings;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,7 @@ public final class Translation {
 
     private final List<Operation> operations;
     private final List<Integer> lines;
+    private final Map<Integer, RecordedTimes> moved = new TreeMap<>();
 
     /**
      * Prepares the translation.
@@ -270,6 +273,11 @@ public final class Translation {
         return lines;
     }
 
+    /** The file's times of the operations that have others, by their numbers. */
+    public Map<Integer, RecordedTimes> moved() {
+        return moved;
+    }
+
     /** Adds one removal for each item that was removed together, and a last one that finds nothing. */
     private void addDrain(Recorded operation, OperationPayload payload) throws MalformedException {
         if (type != ObjectType.UNORDERED_QUEUE) {
@@ -310,6 +318,9 @@ public final class Translation {
     private void add(Recorded operation, Command command, Outcome outcome, Value value) {
         String client =
                 operation.client instanceof Edn.Str name ? name.string() : operation.process.text();
+        if (operation.moved != null) {
+            moved.put(operations.size(), operation.moved);
+        }
         operations.add(new Operation(
                 operations.size(),
                 party(client),

@@ -3,6 +3,7 @@ package dev.anachron.histories.transaction;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.order.IntList;
+import dev.anachron.histories.RecordedTimes;
 import dev.anachron.histories.TransactionRecords;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Event;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the times, node and line of each transaction for reports. There may be millions, so an event is kept only as its number in {@link Moments}. */
@@ -80,6 +82,20 @@ final class EventRecords implements TransactionRecords {
     @Override
     public List<FaultReport> faults() {
         return moments.faults();
+    }
+
+    @Override
+    public Map<Integer, RecordedTimes> moved() {
+        Map<Integer, RecordedTimes> moved = new TreeMap<>();
+        for (int transaction = 0; transaction < calls.size(); transaction++) {
+            int call = calls.get(transaction);
+            RecordedTimes times =
+                    call == NONE ? null : moments.moved(call, returns.get(transaction));
+            if (times != null) {
+                moved.put(transaction, times);
+            }
+        }
+        return moved;
     }
 
     @Override

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CheckReportTest {
     private static final String LOG = """
@@ -62,6 +64,45 @@ class CheckReportTest {
                         "seed", "hash", "simulat", "virtual", "message", "what if");
         assertThat(folder.resolve("out/charts/latency.png")).isNotEmptyFile();
         assertThat(folder.resolve("out/charts/staleness.png")).isNotEmptyFile();
+    }
+
+    /** The end of the slow read is logged early, before the end or the call of a quick one. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 :invoke 1000; 2 :invoke 1001; 2 :ok 1090; 1 :ok 1010 | :read | 1.000 s to 1.010 s
+            2 :invoke 1001; 2 :ok 1090; 1 :invoke 1040; 1 :ok 1050 | :read | 1.040 s to 1.050 s
+            2 :invoke 1001; 2 :ok 1090; 1 :invoke 1040; 1 :ok 1050 | :txn  | 1.040 s to 1.050 s
+            """)
+    void timesThatContradictTheOrderKeepTheirLatencies(String events, String function, String times)
+            throws IOException {
+        StringBuilder history = new StringBuilder();
+        String all = "0 :invoke 0; 0 :ok 10; " + events + "; 0 :invoke 3000; 0 :ok 3010";
+        for (String event : all.split("; ", -1)) {
+            String[] words = event.split(" ", -1);
+            // The page names the times of a wrong read.
+            String read = event.startsWith("1 :ok") ? "7" : "nil";
+            String value = function.equals(":txn") ? "[[:r 1 " + read + "] [:r 2 nil]]" : read;
+            history.append("{:process %s :type %s :f %s :value %s :time %s}\n"
+                    .formatted(words[0], words[1], function, value, words[2]));
+        }
+
+        check(history.toString(), "--time-unit", "ms");
+
+        assertThat(page()).contains(times);
+    }
+
+    @Test
+    void theOrderDecidesTheVerdictAndTheRecordedTimesTheLatency() throws IOException {
+        Ran ran = check("""
+                {:process 0 :type :invoke :f :write :value 1 :time 0}
+                {:process 0 :type :ok :f :write :value 1 :time 1090}
+                {:process 1 :type :invoke :f :read :value nil :time 1040}
+                {:process 1 :type :ok :f :read :value nil :time 1063}
+                """, "--time-unit", "ms");
+
+        assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
+        assertThat(page()).contains("23 ms", "1 of 1 read");
+        assertThat(ran.unwrapped()).contains("from 1.040 s to 1.063 s");
     }
 
     @Test

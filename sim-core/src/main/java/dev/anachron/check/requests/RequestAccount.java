@@ -136,21 +136,24 @@ public record RequestAccount(
                 && request.process() != Operation.BEFORE_ALL
                 && run.counts(request);
         // With a loop here, Java takes nearly a second of each sweep to compile this method.
-        candidates(run, clients).stream().filter(counts).forEachOrdered(request -> {
-            if (RequestWaits.isPending(request, run)) {
-                unended.add(request);
-                return;
-            }
-            Sample sample = RequestWaits.sample(request, run);
-            samples.add(sample);
-            if (request.ok()) {
-                answered.add(request);
-            } else if (sample.nanos() >= load.client(request.client()).timeoutNanos()) {
-                timedOut.add(request);
-            } else {
-                (request.outcome() == Outcome.INFO ? abandoned : refused).add(request);
-            }
-        });
+        candidates(run, clients).stream()
+                .filter(counts)
+                .map(run::asRecorded)
+                .forEachOrdered(request -> {
+                    if (RequestWaits.isPending(request, run)) {
+                        unended.add(request);
+                        return;
+                    }
+                    Sample sample = RequestWaits.sample(request, run);
+                    samples.add(sample);
+                    if (request.ok()) {
+                        answered.add(request);
+                    } else if (sample.nanos() >= load.client(request.client()).timeoutNanos()) {
+                        timedOut.add(request);
+                    } else {
+                        (request.outcome() == Outcome.INFO ? abandoned : refused).add(request);
+                    }
+                });
         Quantiles ended = new Quantiles(samples);
         List<Operation> overdue = overdue(unended, ended.answered(), samples.size(), run);
         abandoned.addAll(overdue);

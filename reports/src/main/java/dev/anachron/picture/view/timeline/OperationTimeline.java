@@ -4,6 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.engine.Run;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.layout.Canvas;
@@ -70,7 +71,7 @@ public final class OperationTimeline {
         this.locks = held.stream().map(HoldSpan::lock).distinct().sorted().toList();
         this.holds = held.stream().filter(hold -> span.meets(hold.span())).toList();
         SortedMap<NodeId, List<Operation>> all = highlights.recorded()
-                ? RecordedLanes.of(run.history(), span, highlights)
+                ? RecordedLanes.of(asRecorded(judged), span, highlights)
                 : lanes(run, span);
         this.lanes = highlights.recorded() ? all : chosen(all, highlights);
         this.hiddenClients = all.size() - lanes.size();
@@ -89,6 +90,13 @@ public final class OperationTimeline {
     /** An enlarged part of the run, in which each operation is legible. */
     public static Drawing closeUp(Judged judged, Highlights highlights, TimeSpan span) {
         return new OperationTimeline(judged, span, highlights).draw(true, null);
+    }
+
+    private static History asRecorded(Judged judged) {
+        return judged.history()
+                .with(judged.operations().stream()
+                        .map(judged.dossier()::asRecorded)
+                        .toList());
     }
 
     /** The lanes of all clients, including those without operations, so that two pictures can be compared. */

@@ -89,7 +89,8 @@ public final class OperationsChart extends Chart {
         double end = OverTime.seconds(judged.run().simulatedNanos());
         Map<String, List<Span>> kinds = new LinkedHashMap<>();
         Set<Bar> drawn = new HashSet<>();
-        for (Operation operation : judged.operations()) {
+        for (Operation judgedOperation : judged.operations()) {
+            Operation operation = judged.dossier().asRecorded(judgedOperation);
             double from = OverTime.seconds(operation.invokedNanos());
             double to = Math.min(end, OverTime.seconds(operation.returnedNanos()));
             int lane = lanes.applyAsInt(operation);
