@@ -241,7 +241,7 @@ final class LivenessWatch {
                         || kinds.stream().allMatch(kind -> kind.served || kind.attempts == 0));
     }
 
-    private boolean isOverdue(long nowNanos) {
+    boolean isOverdue(long nowNanos) {
         return Math.min(quietForNanos(nowNanos), nowNanos - drainedNanos) >= quietNanos;
     }
 
