@@ -47,8 +47,10 @@
     <test.java>-XX:+UseSerialGC -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -Djava.awt.headless=true</test.java>
     <!-- Short tests end before that compiler pays at all. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</test.compiler>
-    <!-- `mvn test` runs the tests without a tag, and `verify` then those whose tags are not omitted. CONTRIBUTING.md has the tags. -->
-    <tags.quick>none()</tags.quick>
+    <!-- `mvn test` runs the quick tags, and `verify` then those that are not omitted. CONTRIBUTING.md has the tags. -->
+    <tags.quick>none() | brief</tags.quick>
+    <!-- Whether the long tests among the quick ones take their smallest sample. -->
+    <tests.brief>true</tests.brief>
     <tags.omitted>package,long</tags.omitted>
 
     <jspecify.version>1.0.1</jspecify.version>
@@ -493,7 +495,8 @@
               <id>default-test</id>
               <configuration>
                 <groups>${tags.quick}</groups>
-                <argLine>${test.java} ${test.compiler}</argLine>
+                <excludedGroups combine.self="override"/>
+                <argLine>${test.java} ${test.compiler} -Danachron.brief=${tests.brief}</argLine>
               </configuration>
             </execution>
             <execution>
@@ -655,6 +658,7 @@
       <properties>
         <tags.quick>any() | none()</tags.quick>
         <tags.omitted/>
+        <tests.brief>false</tests.brief>
       </properties>
     </profile>
 

@@ -42,6 +42,11 @@ public final class Sample implements ExecutionCondition {
         return Boolean.getBoolean("anachron.sample");
     }
 
+    /** Whether the README's test command runs, which takes only the tests tagged {@code brief}. */
+    public static boolean isBrief() {
+        return Boolean.getBoolean("anachron.brief");
+    }
+
     /** The cases of {@code -Danachron.only=chaos,pbs}, otherwise all. */
     public static List<String> namedOr(List<String> cases) {
         String only = System.getProperty("anachron.only", "");

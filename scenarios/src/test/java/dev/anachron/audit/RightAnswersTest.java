@@ -2,6 +2,7 @@ package dev.anachron.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Brief;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.cli.Ran;
@@ -44,6 +45,7 @@ class RightAnswersTest {
     private static final Map<String, Judged> RUNS = new HashMap<>();
 
     /** A promise that holds must also have been put to the test. */
+    @Brief(rows = 2)
     @ParameterizedTest(name = "{0}, {1}: {2}")
     @CsvSource(delimiter = '|', textBlock = """
         one-server-loses-power          | base                 | durability violated, lost-writes 1

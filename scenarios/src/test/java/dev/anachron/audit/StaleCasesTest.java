@@ -3,6 +3,7 @@ package dev.anachron.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.anachron.Brief;
 import dev.anachron.check.ClientView;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StaleCasesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/stale");
 
+    @Brief(rows = 2)
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
         committed-item-missed       | base  | 1 | 299
@@ -77,6 +79,7 @@ class StaleCasesTest {
         assertThat(judged.measure("staleness.max")).isCloseTo(millis, within(0.5));
     }
 
+    @Brief(rows = 3)
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -94,6 +97,7 @@ class StaleCasesTest {
         assertThat(Staleness.of(alone)).anyMatch(ReadStaleness::stale);
     }
 
+    @Tag("brief")
     @Test
     void anAdditionThatOutlastsADeletionIsNoSurplus() throws IOException, InvalidScenarioException {
         assertThat(judged("deleted-counter", "unseen").measure("surplus-additions"))

@@ -38,6 +38,7 @@ class WorkbenchTest {
         assertThat(made.films()).isEqualTo(Pages.films(page));
     }
 
+    @Tag("brief")
     @Test
     void saysWhatIsWrongInTheLoadersWords() throws Exception {
         Request request = request("0", List.of("durration=3s"), null, List.of());

@@ -60,6 +60,7 @@ class AgreementTest {
                                 + " 65");
     }
 
+    @Tag("brief")
     @Test
     void textsThatOverlapOrAreCutAreNoticed() {
         String svg = """

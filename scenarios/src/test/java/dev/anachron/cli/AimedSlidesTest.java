@@ -2,6 +2,7 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Brief;
 import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
@@ -70,6 +71,7 @@ class AimedSlidesTest {
         return Path.of(out(), "charts", name);
     }
 
+    @Brief(rows = 4)
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             { arrows: [anne 1s] }                      | s.yaml:10:21: | unknown client 'anne'

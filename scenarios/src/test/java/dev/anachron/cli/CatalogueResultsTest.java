@@ -2,6 +2,8 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Golden;
+import dev.anachron.Sample;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -32,6 +34,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,10 +55,15 @@ import org.junit.jupiter.api.TestInstance;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
+@Tag("brief")
 class CatalogueResultsTest {
     /** Of a distribution, the median, the 99th percentile and the maximum are enough. */
     private static final Pattern FURTHER_STATISTIC =
             Pattern.compile(".*\\.(mean|p10|p90|p95|p999|3|5|10)");
+
+    /** The scenarios for the README's test command. */
+    private static final List<String> BRIEF =
+            List.of("async-failover", "dethroned-leader", "write-skew");
 
     private final List<String> verdicts =
             new ArrayList<>(List.of("scenario\tvariant\tviolated\tundecided\tholds, tested"));
@@ -68,10 +76,13 @@ class CatalogueResultsTest {
     private final List<String> warning = new ArrayList<>();
     private final List<String> missingHarms = new ArrayList<>();
 
+    private final List<String> names =
+            Sample.namedOr(Sample.isBrief() ? BRIEF : new Library().names());
+
     @BeforeAll
     void simulateEachVariantOnce() throws Exception {
         Library library = new Library();
-        for (String name : library.names()) {
+        for (String name : names) {
             Scenario scenario = ScenarioLoader.load(
                             library.find(name),
                             new Overrides(List.of(), null, WholeCatalogue.variants(name)))
@@ -106,13 +117,14 @@ class CatalogueResultsTest {
 
     @Test
     void verdictsAndNumbersAreAsTheyWere() throws IOException {
-        compare("verdicts.tsv", verdicts);
-        compare("numbers.tsv", numbers);
+        boolean rewrites = "rewrite".equals(System.getProperty("anachron.results"));
+        compare("verdicts.tsv", verdicts, rewrites);
+        compare("numbers.tsv", numbers, rewrites);
     }
 
     @Test
     void headlinesAndFirstPicturesAreAsTheyWere() throws IOException {
-        Transcripts.compare("shown.tsv", String.join("\n", shown) + "\n");
+        compare("shown.tsv", shown, Golden.isRewritten());
     }
 
     @Test
@@ -163,7 +175,7 @@ class CatalogueResultsTest {
     void aScenarioWarnsAboutItselfOnlyIfThatIsItsLesson() {
         assertThat(warning).isSubsetOf(SelfWarnings.LESSONS.keySet());
         assertThat(SelfWarnings.LESSONS.keySet())
-                .filteredOn(name -> !WholeCatalogue.isInPart(name))
+                .filteredOn(name -> names.contains(name) && !WholeCatalogue.isInPart(name))
                 .isSubsetOf(warning);
     }
 
@@ -227,16 +239,31 @@ class CatalogueResultsTest {
                 .collect(Collectors.joining(" "));
     }
 
-    private static void compare(String table, List<String> rows) throws IOException {
+    /** Compares the heading, and the rows of the scenarios that ran. */
+    private void compare(String table, List<String> rows, boolean rewrites) throws IOException {
         Path file = Transcripts.FOLDER.resolve(table);
-        if ("rewrite".equals(System.getProperty("anachron.results"))) {
-            Files.writeString(file, String.join("\n", rows) + "\n");
+        List<String> catalogue = new Library().names();
+        Predicate<String> ran =
+                row -> names.contains(scenarioOf(row)) || !catalogue.contains(scenarioOf(row));
+        if (rewrites) {
+            Files.writeString(
+                    file,
+                    Stream.concat(
+                                    rows.stream(),
+                                    Files.readAllLines(file).stream().filter(ran.negate()))
+                            .sorted(Comparator.comparingInt(
+                                    row -> catalogue.indexOf(scenarioOf(row))))
+                            .collect(Collectors.joining("\n", "", "\n")));
         }
-        List<String> kept = Files.readAllLines(file);
+        List<String> kept = Files.readAllLines(file).stream().filter(ran).toList();
         assertThat(rows)
                 .filteredOn(row -> !kept.contains(row))
                 .as("rows that %s lacks", table)
                 .isEmpty();
         assertThat(rows).hasSameSizeAs(kept);
+    }
+
+    private static String scenarioOf(String row) {
+        return row.split("\t", -1)[0];
     }
 }

@@ -2,6 +2,7 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Brief;
 import dev.anachron.cli.scenario.ExampleSheet;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
@@ -52,6 +53,7 @@ class GuessesTest {
         return folder.resolve(path).toString();
     }
 
+    @Brief(rows = 3)
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             cluster: { protocol: raft, nodes: 3, regions: { eu: [n1] } } | belongs under 'network', for example regions: {
@@ -89,6 +91,7 @@ class GuessesTest {
         assertThat(said.lines()).allMatch(one -> one.length() < 350);
     }
 
+    @Tag("brief")
     @Test
     void theExamplesOfAllSectionsMakeAValidScenario() throws IOException {
         String[] lines = ScenarioReader.DECLARED.stream()

@@ -2,6 +2,7 @@ package dev.anachron.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Brief;
 import dev.anachron.cli.Ran;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
@@ -87,6 +88,7 @@ class FormatsTest {
     }
 
     /** Transactions, sessions and sets that merge. Only the first result has its trace. */
+    @Brief(rows = 1)
     @ParameterizedTest
     @ValueSource(strings = {"write-skew", "ephemeral-election", "merged-cart"})
     void resultsOfOtherWorkloadsCanBeUsed(String name) throws Exception {
@@ -98,6 +100,7 @@ class FormatsTest {
                 .isZero();
     }
 
+    @Brief(rows = 2)
     @ParameterizedTest
     @MethodSource("versions")
     void aSweepCanBeMerged(String version) throws Exception {
@@ -106,6 +109,7 @@ class FormatsTest {
                 .isOne();
     }
 
+    @Brief(rows = 2)
     @ParameterizedTest
     @MethodSource("versions")
     void aKeptTestCanBeRun(String version) throws Exception {

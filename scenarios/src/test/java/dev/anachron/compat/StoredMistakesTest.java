@@ -30,6 +30,7 @@ class StoredMistakesTest {
         result = Archives.unpacked("mistakes", "result", folder);
     }
 
+    @Tag("brief")
     @Test
     void asANewScenarioItIsRefusedForWhatWasMisread() throws IOException {
         Ran ran = Ran.of("validate", copyOfScenario().toString());
@@ -40,6 +41,7 @@ class StoredMistakesTest {
                         line -> assertThat(line).contains("'99' is outside the bounds"));
     }
 
+    @Tag("brief")
     @Test
     void replayGivesANoticeForEach() {
         Ran ran = ran(1, "replay", result, "--details");

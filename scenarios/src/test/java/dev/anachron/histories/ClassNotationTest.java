@@ -3,6 +3,7 @@ package dev.anachron.histories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.anachron.Brief;
 import dev.anachron.check.SerialOrder;
 import dev.anachron.check.Verdict;
 import dev.anachron.cli.Ran;
@@ -155,6 +156,7 @@ class ClassNotationTest {
                 .collect(Collectors.joining());
     }
 
+    @Brief(rows = 1)
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             0; C1: |--Wx1--|--Rx1--|

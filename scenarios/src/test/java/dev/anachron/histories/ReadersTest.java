@@ -194,6 +194,7 @@ class ReadersTest {
         assertThat(read.values().text(read.value(0))).isEqualTo(Long.toString(value));
     }
 
+    @Tag("brief")
     @Test
     void joinersInKeywordsAndZerosInNamesStay() throws Exception {
         History read = history("""
@@ -203,6 +204,7 @@ class ReadersTest {
         assertThat(read.operation(0).command()).isNotEqualTo(read.operation(1).command());
     }
 
+    @Tag("brief")
     @Test
     void arraysInJsonLinesAreWhatWasWrittenOrAppended() throws Exception {
         String lines = GOOD.get(4);

@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who may see whom: the floors that ARCHITECTURE.md shows. */
 @Tag("long")
+@Tag("brief")
 class WallsTest {
     private static final String[] SIM_CORE = packages(
             "base guest spi protocol network storage history trace client workload fault check scenario"

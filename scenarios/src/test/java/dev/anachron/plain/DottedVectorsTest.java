@@ -2,6 +2,7 @@ package dev.anachron.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Brief;
 import dev.anachron.Sample;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
@@ -55,6 +56,7 @@ class DottedVectorsTest {
         return all.get(all.size() - 1);
     }
 
+    @Brief(rows = 4)
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -71,6 +73,7 @@ class DottedVectorsTest {
                 .containsExactlyInAnyOrder(Value.of(1), Value.of(3));
     }
 
+    @Tag("brief")
     @Test
     void aReaderDoesNotReplaceTheSiblingThatItsReplicaLacked() throws Exception {
         Run run = Case.all("""
@@ -89,6 +92,7 @@ class DottedVectorsTest {
     }
 
     /** In the partition, n1 stores writes whose clients get no answer. Each of those can leave a gap, and open clients send more. */
+    @Brief(rows = 1)
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         sees: [n1]                   | 40  | []

@@ -2,6 +2,7 @@ package dev.anachron.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Brief;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.Availability;
 import dev.anachron.check.measure.Outage;
@@ -75,6 +76,7 @@ class OutageEndsTest {
         }
     }
 
+    @Brief(rows = 2)
     @ParameterizedTest
     @CsvSource({"open", "closed"})
     void rareWritesThatNeverSucceedAgainAreOutUntilTheEnd(String arrivals) throws Exception {

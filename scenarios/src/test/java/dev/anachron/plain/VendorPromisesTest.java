@@ -190,6 +190,7 @@ class VendorPromisesTest {
         }
     }
 
+    @Tag("brief")
     @Test
     void theTableHasEveryProfileAndLevel() {
         for (String system : SystemProfile.NAMES) {

@@ -98,6 +98,7 @@ class IsolationTest {
         assertThat(breaks).as("%s breaks under %s", broken, settings).isEqualTo(broken != null);
     }
 
+    @Tag("brief")
     @Test
     void itTakesNothingButTransactions() {
         String yaml = """

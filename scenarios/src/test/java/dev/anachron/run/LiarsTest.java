@@ -2,6 +2,7 @@ package dev.anachron.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Brief;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -105,6 +106,7 @@ class LiarsTest {
     }
 
     /** The table says what the map of implications says. */
+    @Brief(rows = 1)
     @ParameterizedTest
     @MethodSource("liars")
     void whatImpliesItIsBrokenWithIt(Liar liar) {

@@ -13,6 +13,7 @@ import dev.anachron.base.Distribution.Mixture;
 import dev.anachron.base.Distribution.Normal;
 import dev.anachron.base.Distribution.Pareto;
 import dev.anachron.base.Distribution.Uniform;
+import dev.anachron.testing.Brief;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
@@ -76,6 +77,7 @@ class DistributionTest {
                         x -> 0.7 * Math.min(1, x) + 0.3 * exponential(x, 3)));
     }
 
+    @Brief(rows = 1)
     @ParameterizedTest
     @MethodSource("continuous")
     void meanAndVarianceAreThoseOfTheTextbook(Known known) {

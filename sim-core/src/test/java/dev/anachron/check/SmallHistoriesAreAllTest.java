@@ -11,6 +11,8 @@ import dev.anachron.base.Version;
 import dev.anachron.check.SmallHistories.Written;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.testing.Brief;
+import dev.anachron.testing.SampleSize;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +30,7 @@ class SmallHistoriesAreAllTest {
     private static final int MOMENTS = 12;
     private static final String NOBODY = "nobody's";
 
+    @Brief(rows = 1)
     @ParameterizedTest
     @CsvSource({
         "1, UNIQUE",
@@ -43,7 +46,7 @@ class SmallHistoriesAreAllTest {
         assertThat(shown).hasSize((int) all);
         RandomStream random = RandomStream.root(count);
         SortedSet<String> drawn = new TreeSet<>();
-        for (int i = 0; i < 30_000; i++) {
+        for (int i = 0; i < SampleSize.of(1_000, 30_000); i++) {
             List<Operation> operations = draw(count, written, random);
             String likeness = likeness(operations);
             if (likeness.indexOf(NOBODY) == likeness.lastIndexOf(NOBODY)) {

@@ -54,6 +54,7 @@ class AlignmentTest {
                 with);
     }
 
+    @Tag("brief")
     @Property(tries = SEEDS, seed = "20261121")
     void aDriftLeavesTheOthersAndAllDrawsAlone(@ForAll long seed) {
         Run without = Simulation.run(echo().build(), seed);
@@ -67,6 +68,7 @@ class AlignmentTest {
 
     // One client more
 
+    @Tag("brief")
     @Property(tries = SEEDS, seed = "20261121")
     void aClientChangesNothingBeforeItActs(@ForAll long seed) {
         Run without = Simulation.run(raft().build(), seed);

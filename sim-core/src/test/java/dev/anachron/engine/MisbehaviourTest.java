@@ -40,6 +40,7 @@ class MisbehaviourTest {
                 Setups.of(protocol, 1).handler(0).latency(Latency.constant(0)).build(), 1);
     }
 
+    @Tag("brief")
     @Test
     void aNegativeDelay() {
         assertThatThrownBy(() -> run((self, out) -> out.setTimer(TICK, -5), NOTHING))
@@ -49,6 +50,7 @@ class MisbehaviourTest {
                                 + " for -5ns; a delay cannot be negative");
     }
 
+    @Tag("brief")
     @Test
     void aMessageToNobody() {
         assertThatThrownBy(() -> run((self, out) -> out.send(new NodeId("n9"), PING), NOTHING))
@@ -64,6 +66,7 @@ class MisbehaviourTest {
         }
     }
 
+    @Tag("brief")
     @Test
     void aMessageThatChangesAfterItWasSent() {
         List<Integer> items = new ArrayList<>(List.of(1));
@@ -77,6 +80,7 @@ class MisbehaviourTest {
                         + " n1 sent it:\n  sent      Listing [1]\n  received  Listing [1, 2]\n");
     }
 
+    @Tag("brief")
     @Test
     void aHandlerThatFails() {
         Handler failing = (self, out) -> {
@@ -88,6 +92,7 @@ class MisbehaviourTest {
                 .hasCauseInstanceOf(IllegalStateException.class);
     }
 
+    @Tag("brief")
     @Test
     void aTimerThatIsAlwaysDue() {
         assertThatThrownBy(() -> runTirelessly((self, out) -> out.setTimer(TICK, 0), NOTHING))

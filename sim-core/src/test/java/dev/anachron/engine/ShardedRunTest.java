@@ -15,7 +15,9 @@ import dev.anachron.fault.Fault;
 import dev.anachron.fault.membership.Transfer;
 import dev.anachron.fault.process.Crash;
 import dev.anachron.fault.process.Failovers;
+import dev.anachron.testing.Brief;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -53,6 +55,7 @@ class ShardedRunTest {
         return Simulation.run(setups.build(), seed);
     }
 
+    @Tag("brief")
     @Test
     void eachGroupTalksToItselfAndKeepsItsShareOfTheObjects() {
         Run run = run(groups(6, 2), 1);
@@ -73,6 +76,7 @@ class ShardedRunTest {
     }
 
     /** One shard is no other thing than no shards. */
+    @Tag("brief")
     @Test
     void aSingleShardIsTheWholeCluster() {
         assertThat(run(groups(5, 1), 3).trace().hash())
@@ -83,7 +87,7 @@ class ShardedRunTest {
     @Example
     void everyPromiseIsKeptUnderRandomFaults() {
         int tested = 0;
-        for (long seed = 1; seed <= 60; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(3, 60); seed++) {
             Run run = run(RandomFaults.onto(groups(6, 2), seed), seed);
             for (Checker checker : Checkers.GENERAL) {
                 Verdict verdict = checker.judge(new Dossier(run.history(), run.trace()));
@@ -97,6 +101,7 @@ class ShardedRunTest {
     }
 
     /** A word with a shard means nodes of that shard, and both shards have a leader to be crashed. */
+    @Brief(rows = 1)
     @ParameterizedTest(name = "{0} is among {1}")
     @CsvSource({
         "leader:s1, n1 n2 n3, 1",
@@ -121,6 +126,7 @@ class ShardedRunTest {
         }
     }
 
+    @Tag("brief")
     @Test
     void minorityAndMajorityOfAShardAreAllOfIt() {
         Fault both = new Crash(List.of("minority:s2", "majority:s2"));
@@ -129,6 +135,7 @@ class ShardedRunTest {
                 .containsExactlyInAnyOrder("n6", "n7", "n8", "n9", "n10");
     }
 
+    @Tag("brief")
     @Test
     void nobodyLeadsAShardWhoseMajorityIsDown() {
         Run run = run(
@@ -141,6 +148,7 @@ class ShardedRunTest {
     }
 
     /** An instruction goes to the leader of the shard of which it speaks. */
+    @Brief(rows = 2)
     @ParameterizedTest
     @CsvSource({"n2", "n5"})
     void aTransferIsHeededByTheLeaderOfThatShard(String node) {
@@ -153,6 +161,7 @@ class ShardedRunTest {
     }
 
     /** The next crash waits for another leader of that shard, the one that keeps x, not for any leader. */
+    @Tag("brief")
     @Test
     void failoversStayInTheirShard() {
         Fault failovers =

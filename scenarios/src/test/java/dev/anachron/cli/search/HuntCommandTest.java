@@ -2,6 +2,7 @@ package dev.anachron.cli.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Brief;
 import dev.anachron.cli.Ran;
 import dev.anachron.load.EditableScenario;
 import java.io.IOException;
@@ -167,6 +168,7 @@ class HuntCommandTest {
         assertThat(sweep.err()).contains("ran 6 runs");
     }
 
+    @Brief(rows = 4)
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(
             delimiter = '|',

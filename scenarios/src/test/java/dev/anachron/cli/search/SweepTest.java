@@ -85,6 +85,7 @@ class SweepTest {
         return Files.readString(folder.resolve(out).resolve(name));
     }
 
+    @Tag("brief")
     @Test
     void saysHowOftenAndForWhichSeeds() throws Exception {
         Ran ran = sweep("a");
@@ -158,6 +159,7 @@ class SweepTest {
         assertThat(files("there")).isEqualTo(files("here"));
     }
 
+    @Tag("brief")
     @Test
     void partsMakeTheWhole() throws Exception {
         sweep("whole");
@@ -366,6 +368,7 @@ class SweepTest {
         assertThat(ran.unwrapped()).contains("seeds 1..100: 100 runs");
     }
 
+    @Tag("brief")
     @Test
     void whatIsNotMetDecidesTheExitCode() throws Exception {
         Files.writeString(

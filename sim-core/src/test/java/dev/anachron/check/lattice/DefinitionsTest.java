@@ -15,6 +15,8 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.testing.Brief;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.trace.Trace;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,7 +51,7 @@ class DefinitionsTest {
     /** The sample of {@code .ci/run} has one in this many of the longer histories. */
     private static final int ONE_IN = Boolean.getBoolean("anachron.sample") ? 13 : 1;
 
-    private static final int ALL = Integer.getInteger("anachron.all", 4);
+    private static final int ALL = Integer.getInteger("anachron.all", SampleSize.of(3, 4));
     private static final List<String> MODELS = List.of(
             "sequential",
             "causal",
@@ -77,6 +79,7 @@ class DefinitionsTest {
      * last operations end unknown. Of the many histories of some shapes one in seven is judged, all of them
      * when longer ones are asked for.
      */
+    @Brief(rows = 1)
     @ParameterizedTest(name = "sessions of {0} on {1}, unknown: {2}, one in {3}")
     @CsvSource({
         "2+1,   rr, false, 1",
@@ -116,6 +119,7 @@ class DefinitionsTest {
         });
     }
 
+    @Brief(rows = 1)
     @ParameterizedTest(name = "{0} operations on {1} objects at most: {2}")
     @CsvSource({
         "3, 1, 152",

@@ -17,6 +17,8 @@ import dev.anachron.check.sequential.Sequential;
 import dev.anachron.check.session.Pram;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.testing.Brief;
+import dev.anachron.testing.SampleSize;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 class OpenClientOrdersTest {
-    private static final int HISTORIES = Integer.getInteger("anachron.histories", 120);
+    private static final int HISTORIES =
+            Integer.getInteger("anachron.histories", SampleSize.of(8, 120));
     private static final String KEYS = "xy";
     private static final List<String> BY_SOURCE =
             List.of("causal", "causal-convergence", "writes-follow-reads");
@@ -49,6 +52,7 @@ class OpenClientOrdersTest {
      * Objects are registers (r), registers with equal values (d), registers with compare-and-sets (w),
      * lists (l), sets (s), sets that shrink (m) and counters (c).
      */
+    @Brief(rows = 1)
     @ParameterizedTest
     @ValueSource(strings = {"r", "rr", "wr", "l", "s", "rl", "sr", "dr", "c", "cr", "m"})
     void neverSayTheOpposite(String objects) {
@@ -99,6 +103,7 @@ class OpenClientOrdersTest {
         assertThat(proven).isBetween(HISTORIES / 2, 5 * HISTORIES / 2);
     }
 
+    @Tag("brief")
     @Test
     void aWitnessTellsTheOrderBetweenConnectionsAsOneStep() {
         Verdict verdict = new Causal().check(Dossier.of(HistoryText.parse("""
@@ -116,7 +121,7 @@ class OpenClientOrdersTest {
     @CsvSource({"299, VALID", "7, INVALID"})
     void hundredsOfOverlappingOperationsNeedFewEdges(int lastAnswer, Status expected) {
         StringJoiner text = new StringJoiner("\n");
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < SampleSize.of(15, 300); i++) {
             text.add("c~" + (i + 2) + " write x=" + i + " [" + i + ",400]");
             text.add("c~" + (i + 2) + " read x → 299 [" + (500 + i) + ",900]");
         }
@@ -130,6 +135,7 @@ class OpenClientOrdersTest {
     }
 
     /** A view that has taken too many additions of others is given up at once. */
+    @Tag("brief")
     @Test
     void pramIsDecidedForOverlappingAdditionsThatReturnSums() {
         StringJoiner text = new StringJoiner("\n");

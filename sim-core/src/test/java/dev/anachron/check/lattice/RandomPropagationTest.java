@@ -10,6 +10,8 @@ import dev.anachron.check.session.MonotonicWrites;
 import dev.anachron.check.session.ReadYourWrites;
 import dev.anachron.check.session.WritesFollowReads;
 import dev.anachron.history.History;
+import dev.anachron.testing.Brief;
+import dev.anachron.testing.SampleSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -25,13 +27,15 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 class RandomPropagationTest {
-    private static final int HISTORIES = Integer.getInteger("anachron.histories", 250);
+    private static final int HISTORIES =
+            Integer.getInteger("anachron.histories", SampleSize.of(10, 250));
     private static final String KEYS = "xyz";
 
     /**
      * Objects are registers (r), registers with equal values, deletions and compare-and-sets (d), lists (l),
      * sets (s), sets that shrink (m), counters (c) and queues (q).
      */
+    @Brief(rows = 1)
     @ParameterizedTest
     @ValueSource(strings = {"rr", "rrr", "rl", "sl", "dr", "dd", "cr", "cc", "mr", "ms", "qr"})
     void neverSayTheOpposite(String objects) {

@@ -17,6 +17,7 @@ import dev.anachron.history.History;
 import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.testing.Brief;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +47,7 @@ class WrongClocksTest {
     private static int kept;
     private static int broken;
 
+    @Brief(rows = 3)
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         it lost against an older one, of which its writer did not know | c1 write x=1 [0,9] v900@1; c2 write x=2 [10,19] v30@2; c2 read x → 1 [20,29] v900@1 | linearizable

@@ -7,6 +7,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.linearizability.JustInTimeSearch.Answer;
 import dev.anachron.check.linearizability.JustInTimeSearch.Found;
+import dev.anachron.testing.Brief;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -83,6 +84,7 @@ class BeamSearchTest {
         return BeamSearch.run(encode(calls), BUDGET);
     }
 
+    @Brief(rows = 1)
     @ParameterizedTest(name = "{0} clients, {1} calls, {2} of unknown outcome")
     @CsvSource({
         "  4,  300, 0,    LEGAL",

@@ -14,6 +14,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +36,10 @@ class LinearizableOracleTest {
 
     private static final int MIXED = 3;
 
-    private static final int TRIES = Integer.getInteger("anachron.tries", 20_000);
+    private static final int TRIES =
+            Integer.getInteger("anachron.tries", SampleSize.of(2_000, 20_000));
 
+    @Tag("brief")
     @Example
     void agreesWithTryingEveryOrder() {
         int legal = 0;
@@ -61,6 +64,7 @@ class LinearizableOracleTest {
      * What is left as proof must be a contradiction, whatever became of the other operations from its
      * beginning on.
      */
+    @Tag("brief")
     @Example
     void theEvidenceAloneIsAContradiction() {
         for (int seed = 0; seed < TRIES / 4; seed++) {
@@ -69,6 +73,7 @@ class LinearizableOracleTest {
     }
 
     /** Once the proof named a write that came long before what it proved. */
+    @Tag("brief")
     @Example
     void aProofDoesNotReachBackBehindWhatItForgot() {
         assertThatTheEvidenceAloneIsAContradiction(HistoryText.parse("""
@@ -80,6 +85,7 @@ class LinearizableOracleTest {
                         """).operations());
     }
 
+    @Tag("brief")
     @Example
     void aProofWithASwapOfUnknownOutcomeStandsAlone() {
         assertThatTheEvidenceAloneIsAContradiction(HistoryText.parse("""

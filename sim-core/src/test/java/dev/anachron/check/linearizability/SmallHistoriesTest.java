@@ -9,6 +9,8 @@ import dev.anachron.check.SmallHistories.Written;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.testing.Brief;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.trace.Trace;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -23,12 +25,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class SmallHistoriesTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
-    private static final int OPERATIONS = Integer.getInteger("anachron.small", 5);
+    private static final int OPERATIONS = Integer.getInteger("anachron.small", SampleSize.of(3, 5));
     /** Up to so many operations the whole checker is tried, with its explanation. */
     private static final int EXPLAINED = 4;
 
     private final LongAdder legal = new LongAdder();
 
+    @Brief(rows = 4)
     @ParameterizedTest(name = "{0} operations, written values {1}")
     @CsvSource({
         "1, UNIQUE, 4, 3",

@@ -12,6 +12,8 @@ import dev.anachron.check.SmallHistories.Written;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.testing.Brief;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.trace.Trace;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -26,11 +28,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class SmallRegistersTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
-    private static final int OPERATIONS = Integer.getInteger("anachron.small", 5);
+    private static final int OPERATIONS = Integer.getInteger("anachron.small", SampleSize.of(3, 5));
 
     private final LongAdder regular = new LongAdder();
     private final LongAdder safe = new LongAdder();
 
+    @Brief(rows = 1)
     @ParameterizedTest(name = "{0} operations, written values {1}")
     @CsvSource({
         "1, UNIQUE, 3, 3",

@@ -15,6 +15,8 @@ import dev.anachron.check.prefix.ConsistentPrefix;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.testing.Brief;
+import dev.anachron.testing.SampleSize;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +28,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The session guarantees agree with {@link SessionDefinitions} on small histories of every data type. */
 @Tag("long")
 class BruteForceTest {
-    private static final int HISTORIES = Integer.getInteger("anachron.histories", 1_000);
+    private static final int HISTORIES =
+            Integer.getInteger("anachron.histories", SampleSize.of(40, 1_000));
     private static final int CHANGES = 4;
     private static final List<Guarantee> OF_READS =
             List.of(Guarantee.MONOTONIC_READS, Guarantee.READ_YOUR_WRITES);
@@ -46,6 +49,7 @@ class BruteForceTest {
         QUEUE
     }
 
+    @Brief(rows = 1)
     @ParameterizedTest
     @EnumSource(names = "SIBLINGS", mode = EnumSource.Mode.EXCLUDE)
     void noViolationIsMissedAndNoneIsInvented(Type type) {
@@ -127,6 +131,7 @@ class BruteForceTest {
                         });
     }
 
+    @Brief(rows = 4)
     @ParameterizedTest
     @EnumSource(names = "SIBLINGS", mode = EnumSource.Mode.EXCLUDE)
     void aPrefixKeepsTheOrderOfOpenClients(Type type) {
@@ -145,6 +150,7 @@ class BruteForceTest {
     }
 
     /** An older version is a violation, unless the answer hides it. */
+    @Brief(rows = 2)
     @ParameterizedTest
     @EnumSource(
             names = {"SIBLINGS", "COMPARE_AND_SET", "QUEUE"},

@@ -96,6 +96,7 @@ class CommitOrderTest {
     }
 
     /** A history without times does not show which transactions returned before others began. */
+    @Tag("brief")
     @Test
     void realTimeNeedsTimes() {
         Transactions history = history(List.of(

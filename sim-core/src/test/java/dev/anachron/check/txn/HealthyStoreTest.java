@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.testing.Brief;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,7 @@ class HealthyStoreTest {
     }
 
     /** Many places where the order of writes has to be repaired, each by itself. */
+    @Tag("brief")
     @Test
     void aLongHistoryOfRegistersPasses() {
         assertThat(judge(new TransactionalStore(1, false, 20, 40).run(20_000, 10, -1))
@@ -46,6 +48,7 @@ class HealthyStoreTest {
     }
 
     /** However old a snapshot is, two writes and the read that missed one of them are enough to prove it. */
+    @Brief(rows = 1)
     @ParameterizedTest(name = "lists={0}, {1} old")
     @CsvSource({"true, 40", "false, 40", "true, 700", "false, 700"})
     void aStaleSnapshotIsToldInShort(boolean lists, int old) {

@@ -6,6 +6,8 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.txn.Transactions.Kind;
+import dev.anachron.testing.Brief;
+import dev.anachron.testing.SampleSize;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -22,10 +24,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A proof contains every transaction that it needs; {@code -Danachron.transactions=N} tries more histories. */
 @Tag("long")
 class ProofsTest {
-    private static final int HISTORIES = Integer.getInteger("anachron.transactions", 400);
+    private static final int HISTORIES =
+            Integer.getInteger("anachron.transactions", SampleSize.of(20, 400));
     private static final List<String> LEVELS =
             Isolation.MAP.levels().stream().map(level -> level.name()).toList();
 
+    @Brief(rows = 2)
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theTransactionsOfAProofAloneAreAViolation(boolean lists) {
@@ -51,6 +55,7 @@ class ProofsTest {
         assertThat(proofs).isGreaterThan(HISTORIES / 2);
     }
 
+    @Tag("brief")
     @Test
     void theReadThatLacksACommittedItemIsPartOfTheProof() {
         Verdict verdict = judge(Notation.parse("""
@@ -65,6 +70,7 @@ class ProofsTest {
         assertThat(verdict.evidence()).extracting(Evidence::operation).containsExactly(0, 1, 2);
     }
 
+    @Tag("brief")
     @Test
     void aTransactionWhoseAppendsAreInterleavedWithOthersIsNamed() {
         Verdict verdict = judge(Notation.parse("""
@@ -77,6 +83,7 @@ class ProofsTest {
         assertThat(verdict.evidence()).extracting(Evidence::operation).contains(1, 3);
     }
 
+    @Tag("brief")
     @Test
     void aTransactionFromWhichAnOrderOfWritesFollowsIsNamed() {
         Transactions history = Notation.parse("""

@@ -7,6 +7,8 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Level;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.history.Outcome;
+import dev.anachron.testing.Brief;
+import dev.anachron.testing.SampleSize;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,13 +22,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** On small random histories the judge agrees with the definitions; {@code -Danachron.transactions=N} tries more. */
 @Tag("long")
 class SmallTransactionsTest {
-    private static final int HISTORIES = Integer.getInteger("anachron.transactions", 2_500);
+    private static final int HISTORIES =
+            Integer.getInteger("anachron.transactions", SampleSize.of(100, 2_500));
     private static final List<String> LEVELS = Isolation.MAP.levels().stream()
             .map(Level::name)
             .filter(name -> Visibility.defines(
                     Objects.requireNonNull(Isolation.of(name)).forbids()))
             .toList();
 
+    @Brief(rows = 1)
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void agreesWithTheDefinitions(boolean lists) {
@@ -51,6 +55,7 @@ class SmallTransactionsTest {
         }
     }
 
+    @Brief(rows = 2)
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aLevelThatIsAskedAloneAgreesWithItsDefinition(boolean lists) {
@@ -70,6 +75,7 @@ class SmallTransactionsTest {
     }
 
     /** A level that is asked alone takes other ways than all of them together. */
+    @Brief(rows = 2)
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theConnectionsOfAClientAreOneSession(boolean lists) {

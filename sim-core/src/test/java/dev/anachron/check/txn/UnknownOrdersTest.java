@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Level;
+import dev.anachron.testing.SampleSize;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +23,7 @@ class UnknownOrdersTest {
     void findsAnOrderIfThereIsOne() {
         Random random = new Random(3);
         int searched = 0;
-        for (int i = 0; i < 1_500; i++) {
+        for (int i = 0; i < SampleSize.of(100, 1_500); i++) {
             Transactions history = SmallTransactionsTest.draw(random, random.nextInt(3) == 0);
             Anomalies anomalies = new Anomalies();
             Writers writers = new Writers(history);
@@ -52,6 +53,7 @@ class UnknownOrdersTest {
     }
 
     /** Who allows too few steps learns that, and not that a level was broken or held. */
+    @Tag("brief")
     @Test
     void aSearchThatEndsEarlyIsUndecided() {
         Transactions registers = new TransactionalStore(1, false, 2, 40).run(200, 8, -1);

@@ -14,7 +14,9 @@ import dev.anachron.client.SessionRules;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.testing.Brief;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import dev.anachron.workload.register.RegisterWorkload;
 import java.util.List;
@@ -30,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("long")
 class CacheSafetyTest {
-    private static final long SEEDS = Long.getLong("anachron.seeds", 40);
+    private static final long SEEDS = Long.getLong("anachron.seeds", SampleSize.of(3, 40));
     private static final long TTL_MILLIS = 300;
 
     private static ClientSettings client(String name, String node) {
@@ -79,6 +81,7 @@ class CacheSafetyTest {
     }
 
     /** What a message between caches took is all that is added. */
+    @Brief(rows = 2)
     @ParameterizedTest(name = "layers {0}, invalidate {1}, gossip {2} ms")
     @CsvSource({"false, false, 0", "true, false, 0", "false, true, 0", "false, false, 50"})
     void noAnswerIsOlderThanTheTimeToLive(boolean layers, boolean invalidate, long gossipMillis) {

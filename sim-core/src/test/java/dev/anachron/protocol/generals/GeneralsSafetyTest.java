@@ -10,6 +10,8 @@ import dev.anachron.check.invariant.Agreement;
 import dev.anachron.check.invariant.InvariantChecker;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
+import dev.anachron.testing.Brief;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("long")
 class GeneralsSafetyTest {
-    private static final long SEEDS = Long.getLong("anachron.seeds", 40);
+    private static final long SEEDS = Long.getLong("anachron.seeds", SampleSize.of(3, 40));
 
     private static long broken(
             int generals, long depth, long traitors, boolean commander, String bug) {
@@ -48,6 +50,7 @@ class GeneralsSafetyTest {
         return broken;
     }
 
+    @Brief(rows = 2)
     @ParameterizedTest(name = "{0} generals, OM({1}), {2} traitors, the commander among them: {3}")
     @CsvSource({
         "4, 1, 1, false",

@@ -22,7 +22,9 @@ import dev.anachron.history.Operation;
 import dev.anachron.protocol.multiprimary.MultiPrimaryProtocol;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Spelling;
+import dev.anachron.testing.Brief;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("long")
 class GossipSafetyTest {
-    private static final long SEEDS = Long.getLong("anachron.seeds", 30);
+    private static final long SEEDS = Long.getLong("anachron.seeds", SampleSize.of(3, 30));
     private static final List<String> OBJECTS = List.of("likes", "cart", "x", "text");
     private static final List<Measure> LOSSES = List.of(
             new LostAdditions(), new SurplusAdditions(), new LostItems(), new ReturnedItems());
@@ -74,7 +76,7 @@ class GossipSafetyTest {
                 .seconds(10);
         List.of(1, 2, 3).forEach(own -> setups.client(asksOnce(own)));
         RandomFaults.onto(setups, seed);
-        for (int i = 0; i < 120; i++) {
+        for (int i = 0; i < SampleSize.of(6, 120); i++) {
             setups.step(i * 40L, "c" + (i % 3 + 1), command(i));
         }
         for (String object : OBJECTS) {
@@ -111,6 +113,7 @@ class GossipSafetyTest {
         };
     }
 
+    @Brief(rows = 2)
     @ParameterizedTest(name = "{0}")
     @CsvSource({"push", "pull", "push-pull"})
     void nothingIsLostAndAllAgree(String style) {

@@ -17,6 +17,7 @@ import dev.anachron.fault.link.Duplicate;
 import dev.anachron.fault.link.LinkFault;
 import dev.anachron.history.Outcome;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import java.util.List;
 import java.util.SortedMap;
@@ -30,8 +31,8 @@ import net.jqwik.api.Tag;
  */
 @Tag("long")
 class PaxosSafetyTest {
-    private static final long SEEDS =
-            Long.getLong("anachron.seeds", Boolean.getBoolean("anachron.sample") ? 33 : 100);
+    private static final long SEEDS = Long.getLong(
+            "anachron.seeds", Boolean.getBoolean("anachron.sample") ? 33 : SampleSize.of(3, 100));
 
     private static final List<String> PROMISES = List.of(
             "agreement",
@@ -79,12 +80,14 @@ class PaxosSafetyTest {
         return broken;
     }
 
+    @Tag("brief")
     @Example
     void withADistinguishedProposerNothingBreaks() {
         assertThat(broken()).isEmpty();
     }
 
     /** No node leads, so there is no election to judge. */
+    @Tag("brief")
     @Example
     void nothingBreaksWhereEveryNodeProposes() {
         assertThat(broken("proposers", "all"))

@@ -16,6 +16,7 @@ import dev.anachron.fault.byzantine.Behaviour;
 import dev.anachron.fault.byzantine.Byzantine;
 import dev.anachron.history.Outcome;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @net.jqwik.api.Tag("long")
 class PbftSafetyTest {
-    private static final long SEEDS =
-            Long.getLong("anachron.seeds", Boolean.getBoolean("anachron.sample") ? 20 : 60);
+    private static final long SEEDS = Long.getLong(
+            "anachron.seeds", Boolean.getBoolean("anachron.sample") ? 20 : SampleSize.of(2, 60));
 
     private static final List<String> PROMISES = List.of(
             "agreement",
@@ -111,6 +112,7 @@ class PbftSafetyTest {
         assertThat(brokenByAny(PbftSafetyTest::traitor)).isEmpty();
     }
 
+    @net.jqwik.api.Tag("brief")
     @Example
     void aTraitorWithCrashesAndPartitionsBreaksNothing() {
         assertThat(brokenByAny(PbftSafetyTest::both)).isEmpty();

@@ -14,6 +14,7 @@ import dev.anachron.fault.membership.Transfer;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Fact;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import dev.anachron.trace.TraceEvent;
 import java.util.List;
@@ -64,7 +65,7 @@ class PrimaryBackupSafetyTest {
     private static SortedMap<String, Integer> broken(
             List<String> promises, LongFunction<Setups> bySeed) {
         SortedMap<String, Integer> broken = new TreeMap<>();
-        for (long seed = 1; seed <= 100; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(4, 100); seed++) {
             Run run = Simulation.run(bySeed.apply(seed).build(), seed);
             for (Checker checker : Checkers.GENERAL) {
                 if (promises.contains(checker.name())
@@ -78,12 +79,14 @@ class PrimaryBackupSafetyTest {
         return broken;
     }
 
+    @Tag("brief")
     @Example
     void whatEveryBackupHasIsNeverLost() {
         assertThat(broken("replication", "sync")).isEmpty();
     }
 
     /** One acknowledgement and a majority that promotes: of three nodes the two have one in common. */
+    @Tag("brief")
     @Example
     void semiSynchronousReplicationLosesNoWrite() {
         assertThat(broken("replication", "semi-sync")).isEmpty();

@@ -17,6 +17,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import dev.anachron.workload.counter.CounterWorkload;
 import dev.anachron.workload.register.RegisterWorkload;
@@ -36,7 +37,7 @@ class QuorumSafetyTest {
     /** The promises that were broken in some of a hundred runs, and in how many. */
     private static SortedMap<String, Integer> broken(Map<String, Object> settings) {
         SortedMap<String, Integer> broken = new TreeMap<>();
-        for (long seed = 1; seed <= 100; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(10, 100); seed++) {
             Run run = run(seed, settings);
             for (Checker checker : Checkers.GENERAL) {
                 if (PROMISES.contains(checker.name())
@@ -78,6 +79,7 @@ class QuorumSafetyTest {
     }
 
     /** ABD. */
+    @Tag("brief")
     @Example
     void whatIsCountedAndWrittenBackIsNeverLostAndNeverGoesBack() {
         assertThat(broken(Map.of("order", "read-first", "read-repair", "blocking")))
@@ -85,6 +87,7 @@ class QuorumSafetyTest {
     }
 
     /** One replica is asked and one is told: they need not be the same. */
+    @Tag("brief")
     @Example
     void withoutOverlapNothingIsPromised() {
         assertThat(broken(Map.of("read-quorum", 1L, "write-quorum", 1L)))
@@ -95,9 +98,10 @@ class QuorumSafetyTest {
      * By consensus everything is one thing after the other, and a request that is sent again, to whomever, is
      * done once.
      */
+    @Tag("brief")
     @Example
     void whatReplicasAgreeOnIsLinearizable() {
-        for (long seed = 1; seed <= 60; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(5, 60); seed++) {
             Setups setups = Setups.of(new QuorumProtocol(), 3)
                     .latency(Latency.lognormal(SimTime.millis(2), SimTime.millis(15)))
                     .seconds(6);

@@ -13,7 +13,9 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.fault.membership.Membership;
+import dev.anachron.testing.Brief;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Raft as it is deployed, under random faults: every promise holds. */
 @Tag("long")
 class RaftDeployedSafetyTest {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = SampleSize.of(2, 40);
 
     private static final List<String> PROMISES = List.of(
             "election-safety",
@@ -66,6 +68,7 @@ class RaftDeployedSafetyTest {
         }
     }
 
+    @Brief(rows = 2)
     @ParameterizedTest
     @EnumSource(Kind.class)
     void everyPromiseHolds(Kind kind) {

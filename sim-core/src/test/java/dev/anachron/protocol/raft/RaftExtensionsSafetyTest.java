@@ -20,6 +20,7 @@ import dev.anachron.protocol.raft.RaftMessage.TimeoutNow;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Spelling;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -110,12 +111,13 @@ class RaftExtensionsSafetyTest {
         return broken;
     }
 
+    @Tag("brief")
     @Example
     void threeHundredSeeds() {
         long installed = 0;
         long configurations = 0;
         long handedOver = 0;
-        for (long seed = 1; seed <= 300; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(5, 300); seed++) {
             for (Run run : List.of(mixed(seed), crashes(seed), churn(seed))) {
                 assertThat(broken(run)).as("seed %d", seed).isEmpty();
                 installed += facts(run, RaftExtensionsSafetyTest::isInstalled);
@@ -129,9 +131,9 @@ class RaftExtensionsSafetyTest {
         System.out.println("300 seeds, three kinds of trouble: " + installed
                 + " snapshots installed, " + configurations + " configurations appended, "
                 + handedOver + " leaders handed over; nothing broke.");
-        assertThat(installed).isGreaterThan(10_000);
-        assertThat(configurations).isGreaterThan(1000);
-        assertThat(handedOver).isGreaterThan(100);
+        assertThat(installed).isGreaterThan(SampleSize.of(0, 10_000));
+        assertThat(configurations).isGreaterThan(SampleSize.of(0, 1000));
+        assertThat(handedOver).isGreaterThan(SampleSize.of(0, 100));
     }
 
     private static long facts(Run run, Predicate<Fact> wanted) {

@@ -64,6 +64,7 @@ class RaftNetworkFaultsTest {
     }
 
     /** Raft trusts its messages: it tolerates crashes, not lies (section 2 names the failures). */
+    @Tag("brief")
     @Example
     void liesBreakIt() {
         SortedSet<String> broken = new TreeSet<>();

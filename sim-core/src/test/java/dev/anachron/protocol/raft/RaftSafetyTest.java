@@ -14,6 +14,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.fault.partition.Partition;
 import dev.anachron.spi.Spelling;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,12 +123,13 @@ class RaftSafetyTest {
         assertThat(broken).isPositive();
     }
 
+    @Tag("brief")
     @Example
     void aThousandSeeds() {
         int unsafe = 0;
         int notLinearizable = 0;
         int notLinearizableLocal = 0;
-        for (long seed = 1; seed <= 1000; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(20, 1000); seed++) {
             Run safe = run(seed, "read-index");
             unsafe += broken(safe, SAFETY).isEmpty() ? 0 : 1;
             notLinearizable += broken(safe, List.of("linearizable")).isEmpty() ? 0 : 1;
@@ -140,7 +142,8 @@ class RaftSafetyTest {
                 + " are not linearizable.");
         assertThat(unsafe).isZero();
         assertThat(notLinearizable).isZero();
-        assertThat(notLinearizableLocal).isEqualTo(94); // the README quotes it
+        // The README quotes the number for all seeds.
+        assertThat(notLinearizableLocal).isBetween(SampleSize.of(0, 94), 94);
     }
 
     /** The checks can fail: within a bounded number of seeds somebody misses the rule. */

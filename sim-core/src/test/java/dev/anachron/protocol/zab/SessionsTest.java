@@ -13,7 +13,9 @@ import dev.anachron.client.ClientSettings.Pace;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.fault.process.Pause;
+import dev.anachron.testing.Brief;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.coordination.LowestNode;
@@ -36,8 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 class SessionsTest {
-    private static final long SEEDS =
-            Long.getLong("anachron.seeds", Boolean.getBoolean("anachron.sample") ? 20 : 60);
+    private static final long SEEDS = Long.getLong(
+            "anachron.seeds", Boolean.getBoolean("anachron.sample") ? 20 : SampleSize.of(2, 60));
 
     /** The last fault has ended by then, and so have the sessions that it cut off. */
     private static final long SERVED_AGAIN = SimTime.millis(7500);
@@ -139,6 +141,7 @@ class SessionsTest {
         return kind.equals("links") ? 0 : SERVED_AGAIN;
     }
 
+    @Brief(rows = 1)
     @ParameterizedTest
     @ValueSource(strings = {"all kinds", "machines", "crashes", "links"})
     void whateverHappensOneClientLeadsAtATime(String kind) {

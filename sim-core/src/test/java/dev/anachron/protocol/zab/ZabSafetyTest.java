@@ -11,6 +11,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.testing.RandomFaults;
+import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
 import java.util.List;
 import java.util.SortedMap;
@@ -56,7 +57,7 @@ class ZabSafetyTest {
     /** What was broken in some of a hundred runs, and in how many. All faults end before the last second. */
     private static SortedMap<String, Integer> broken(LongFunction<Setups> bySeed) {
         SortedMap<String, Integer> broken = new TreeMap<>();
-        for (long seed = 1; seed <= 100; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(4, 100); seed++) {
             Run run = Simulation.run(bySeed.apply(seed).build(), seed);
             Dossier dossier = new Dossier(run.history(), run.trace());
             for (Checker checker : Checkers.GENERAL) {
@@ -79,6 +80,7 @@ class ZabSafetyTest {
                 .count();
     }
 
+    @Tag("brief")
     @Example
     void whateverHappensThereIsOneOrderAndNothingIsLost() {
         assertThat(broken(seed -> RandomFaults.onto(three(), seed))).isEmpty();
