@@ -99,6 +99,15 @@ public final class Network {
         return cut;
     }
 
+    /** The owners of the rules that cut the link between two parties in either direction. */
+    public List<Integer> cutters(NodeId one, NodeId other) {
+        return rules.stream()
+                .filter(installed ->
+                        installed.rule.cuts(one, other) || installed.rule.cuts(other, one))
+                .map(Installed::owner)
+                .toList();
+    }
+
     /** Sends a message through all rules. */
     public void pass(Flight flight, Carrier carrier) {
         pass(flight, 0, carrier);

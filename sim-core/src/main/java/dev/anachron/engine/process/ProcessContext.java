@@ -9,6 +9,7 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.internal.Heartbeats;
 
 import java.util.List;
+import java.util.Set;
 
 /** What the processes of a run share. */
 public record ProcessContext(
@@ -29,6 +30,9 @@ public record ProcessContext(
 
         /** The given nodes whose heartbeats would not reach the listener. */
         List<Heartbeats.Silent> silentAt(NodeId listener, List<NodeId> nodes);
+
+        /** The numbers of the faults that keep a silent node's heartbeats from the listener. */
+        Set<Integer> silencers(NodeId listener, NodeId silent);
 
         /** What clients and routers may know of their requests. */
         Tcp tcp();

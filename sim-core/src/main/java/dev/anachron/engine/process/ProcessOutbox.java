@@ -139,6 +139,15 @@ final class ProcessOutbox implements Outbox, Journal, RuleLog, Heartbeats, Instr
         return sender.silentAt(id, nodes);
     }
 
+    @Override
+    public void treatAsDown(NodeId silent) {
+        if (faults != null) {
+            for (int fault : sender.silencers(id, silent)) {
+                faults.atLeast(fault, "nodeCountedAsDown", 1);
+            }
+        }
+    }
+
     private void explain(Reason.Kind kind, NodeId asker, Described why) {
         checked(asker, "node or client that asked");
         int cause = checked(why, "reason").cause;

@@ -191,7 +191,12 @@ public final class SimProcess {
 
     /** Whether the process is paused, or a message that arrived by this moment still waits in its inbox. */
     public boolean hasYetToRead(long arrivedNanos) {
-        return life.isPaused() || inbox.oldestArrivalNanos() <= arrivedNanos;
+        if (inbox.oldestArrivalNanos() <= arrivedNanos) {
+            return true;
+        }
+        // Only the pause keeps the client from asking again, although no message has met it.
+        life.pausedBy.forEach(pause -> recorder.faults.count(pause, "retriesPostponed"));
+        return life.isPaused();
     }
 
     /** Timers that are set go by the monotonic clock, so they move with it. */

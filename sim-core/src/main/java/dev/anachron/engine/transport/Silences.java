@@ -5,11 +5,15 @@ import dev.anachron.base.SimTime;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.engine.process.LifeCycle;
 import dev.anachron.engine.process.Processes;
+import dev.anachron.engine.process.SimProcess;
+import dev.anachron.engine.recording.FaultCounters;
 import dev.anachron.network.Network;
 import dev.anachron.spi.internal.Heartbeats.Silent;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Computes which nodes a listener no longer hears, and for how long, without simulating heartbeats.
@@ -40,6 +44,29 @@ record Silences(Network network, Processes processes, EventLoop loop) {
             }
         }
         return silent;
+    }
+
+    /** The faults that stop a silent node, or that break its direct link or a detour. */
+    Set<Integer> causes(NodeId listener, NodeId silent) {
+        Set<Integer> faults = new TreeSet<>();
+        addBreaking(listener, silent, faults);
+        if (!processes.get(silent).life.isStopped()) {
+            for (SimProcess via : processes.all()) {
+                if (via.party.isNode() && !via.id.equals(listener) && !via.id.equals(silent)) {
+                    addBreaking(listener, via.id, faults);
+                    addBreaking(via.id, silent, faults);
+                }
+            }
+        }
+        faults.remove(FaultCounters.NOBODY);
+        return faults;
+    }
+
+    private void addBreaking(NodeId from, NodeId to, Set<Integer> faults) {
+        LifeCycle life = processes.get(to).life;
+        life.downBy.forEach(faults::add);
+        life.pausedBy.forEach(faults::add);
+        faults.addAll(network.cutters(from, to));
     }
 
     /** Whether the listener got a TCP reset from a crashed node. The reset is lost if the link was cut before the crash. */

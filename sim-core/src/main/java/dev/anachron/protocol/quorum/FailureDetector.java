@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.internal.Heartbeats;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,12 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The setting {@code down-after}: a node that is silent for this long counts as down (Dynamo, section 4.8.3). */
 record FailureDetector(NodeContext context, Rules rules) {
-    private static final Down NONE = new Down(new TreeMap<>());
-
     /** The nodes that count as down, each with the time for which it has counted as down. */
-    record Down(SortedMap<NodeId, Long> nanos) {
+    record Down(SortedMap<NodeId, Long> nanos, Outbox out) {
+        /** Every decision about a node begins here, so this is where its faults take effect. */
         boolean has(NodeId node) {
-            return nanos.containsKey(node);
+            boolean down = nanos.containsKey(node);
+            if (down) {
+                Heartbeats.treatAsDown(out, node);
+            }
+            return down;
         }
 
         long nanosOf(NodeId node) {
@@ -51,7 +55,7 @@ record FailureDetector(NodeContext context, Rules rules) {
     /** A node that has just started takes every node for down until it hears it. */
     Down down(Outbox out) {
         if (rules.downAfterNanos() == 0) {
-            return NONE;
+            return new Down(Collections.emptySortedMap(), out);
         }
         SortedMap<NodeId, Long> down = new TreeMap<>();
         for (Heartbeats.Silent silent : Heartbeats.silent(out, context.nodes())) {
@@ -61,6 +65,6 @@ record FailureDetector(NodeContext context, Rules rules) {
                 down.put(silent.node(), nanos);
             }
         }
-        return new Down(down);
+        return new Down(down, out);
     }
 }

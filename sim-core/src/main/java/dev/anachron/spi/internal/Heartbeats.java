@@ -18,6 +18,15 @@ public interface Heartbeats {
 
     List<Silent> silentAmong(List<NodeId> nodes);
 
+    /** Records that a silence makes the node act differently, which is an effect of its faults. */
+    void treatAsDown(NodeId silent);
+
+    static void treatAsDown(Outbox out, NodeId silent) {
+        if (out instanceof Heartbeats heartbeats) {
+            heartbeats.treatAsDown(silent);
+        }
+    }
+
     static List<Silent> silent(Outbox out, List<NodeId> nodes) {
         return out instanceof Heartbeats heartbeats ? heartbeats.silentAmong(nodes) : List.of();
     }
