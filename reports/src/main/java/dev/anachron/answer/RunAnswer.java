@@ -127,7 +127,8 @@ final class RunAnswer {
             Steps.outcomes(judged).stream().limit(isMain ? 2 : 1).forEach(clauses::add);
         }
         if (clauses.isEmpty() || tables.isAsked() || shown.wrong()) {
-            clauses.add(ResultSentences.clause(judged, shown.subject()));
+            clauses.add(ResultSentences.clause(judged, shown.subject())
+                    + ResultSentences.unobserved(judged, shown.subject()));
         }
         if (isMain && !staged && !tables.isAsked() && report.summary().nothingBroke()) {
             absentHarms().ifPresent(clauses::addFirst);

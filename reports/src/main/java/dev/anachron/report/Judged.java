@@ -141,11 +141,22 @@ public record Judged(
      *
      * @param met whether the result fits the demand; {@link Vacuity#idle} tells whether that counts
      * @param measured the result in a few words: {@code violated}, {@code 37}
+     * @param unmeasured why the run does not settle the expectation; mostly empty
      */
-    public record Met(Expectation expectation, boolean met, String measured) {
+    public record Met(
+            Expectation expectation,
+            boolean met,
+            String measured,
+            Optional<Unmeasured> unmeasured) {
+        public Met(Expectation expectation, boolean met, String measured) {
+            this(expectation, met, measured, Optional.empty());
+        }
+
         /** Whether this expectation fails the run. One seed cannot refute what is expected only "sometimes". */
         public boolean refuted() {
-            return !met && expectation.sense() != Expectation.Sense.WITH_ANOTHER_SEED;
+            return !met
+                    && unmeasured.isEmpty()
+                    && expectation.sense() != Expectation.Sense.WITH_ANOTHER_SEED;
         }
     }
 

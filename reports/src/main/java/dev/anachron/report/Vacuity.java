@@ -9,7 +9,7 @@ import dev.anachron.scenario.Expectation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Tells whether a run tested its promises, and if not, why: its faults had no effect, or no operation could have broken an expected promise. */
+/** Tells whether a run tested its promises, and if not, why: its faults had no effect, no operation could have broken an expected promise, or an expected number was not measured. */
 public record Vacuity(Judged judged) {
     /** The reasons for which this run proves little or nothing, a clause each; empty if it was a real test. */
     public List<String> reasons() {
@@ -20,7 +20,11 @@ public record Vacuity(Judged judged) {
                 .map(Met::expectation)
                 .filter(this::isUntested)
                 .map(expectation -> "nothing put " + expectation.subject() + " to the test");
-        return Stream.concat(idle, untested).toList();
+        Stream<String> unmeasured = judged.expectations().stream()
+                .flatMap(met -> met.unmeasured().stream())
+                .map(Unmeasured::reason)
+                .distinct();
+        return Stream.of(idle, untested, unmeasured).flatMap(some -> some).toList();
     }
 
     /** Names the faults that surprisingly had no effect; empty for none. If no fault had one, {@link #reasons} says so instead, unless another variant did not run. */
@@ -37,11 +41,12 @@ public record Vacuity(Judged judged) {
         return judged.expectations().stream().filter(this::idle).toList();
     }
 
-    /** Whether the result fits an expectation only because nothing could have broken it. */
+    /** Whether an expectation was not measured, or fits only because nothing could have broken it. */
     public boolean idle(Met met) {
-        return met.met()
-                && (isUntested(met.expectation())
-                        || (excludesHarm(met.expectation()) && undisturbed()));
+        return met.unmeasured().isPresent()
+                || (met.met()
+                        && (isUntested(met.expectation())
+                                || (excludesHarm(met.expectation()) && undisturbed())));
     }
 
     /** Whether the expectation says that no harm happens. An expected violation needs no fault: the run that shows it has tested it. */

@@ -16,6 +16,7 @@ import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.SecondLook;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
@@ -24,6 +25,7 @@ import dev.anachron.report.Judged.Met;
 import dev.anachron.report.NoStorms;
 import dev.anachron.report.Report;
 import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.Unmeasured;
 import dev.anachron.report.WithstoodFaults;
 import dev.anachron.run.bounded.Promises;
 import dev.anachron.scenario.Expectation;
@@ -182,9 +184,10 @@ public final class Judgement {
         return report.met() ? SearchOutcome.MET : SearchOutcome.UNDECIDED;
     }
 
-    /** Whether a checker could not decide the expectation. */
+    /** Whether a checker could not decide the expectation, or the run measured too little. */
     public static boolean undecided(Judged judged, Met met) {
-        return Findings.is(judged, met.expectation().subject(), Verdict.Status.UNKNOWN);
+        return met.unmeasured().isPresent()
+                || Findings.is(judged, met.expectation().subject(), Verdict.Status.UNKNOWN);
     }
 
     public Judged judge(Simulated simulated) {
@@ -223,9 +226,24 @@ public final class Judgement {
         }
         List<Met> expectations = expectations(simulated)
                 .map(expectation -> compare(expectation, measured))
+                .map(met -> qualified(met, measured, dossier, whole.faults()))
                 .toList();
         return new Judged(
                 simulated.variant(), run, measured.dossier(), findings, numbers, expectations);
+    }
+
+    /** Adds why the whole run, of which {@code judged} may keep an excerpt, does not settle a bound. */
+    private static Met qualified(Met met, Judged judged, Dossier whole, List<FaultReport> faults) {
+        Expectation expectation = met.expectation();
+        if (!expectation.demand().aboutNumber()) {
+            return met;
+        }
+        Measurement result = judged.measured(expectation.subject()).result();
+        return new Met(
+                expectation,
+                met.met(),
+                met.measured(),
+                Unmeasured.of(expectation, result, whole, faults));
     }
 
     /** Merges the verdicts on a whole run with those on its kept excerpt. A violation beyond the excerpt keeps its reason, but no evidence. */

@@ -22,7 +22,7 @@ class StalenessBoundTest {
               - { at: 200ms, client: r, read: x }
               - { at: 300ms, client: w, write: { x: 2 } }
               - { at: 400ms, client: r, read: x }
-            expect: { staleness.max: "<= 500ms", staleness.p99: "<= 1ms", staleness.versions.max: "= 0" }
+            expect: { staleness.max: "<= 500ms", staleness.p50: "<= 1ms", staleness.versions.max: "= 0" }
             """;
 
     @TempDir
@@ -44,9 +44,9 @@ class StalenessBoundTest {
     }
 
     @Test
-    void isNotMetWithoutReads() throws IOException {
+    void isUntestedWithoutReads() throws IOException {
         Ran ran = run(SCENARIO.replace("read: x", "write: { y: 1 }"));
-        assertThat(ran.code()).isEqualTo(Exit.NOT_MET);
+        assertThat(ran.code()).isEqualTo(Exit.UNDECIDED);
         assertThat(ran.out()).containsIgnoringWhitespaces("nothing to measure");
     }
 }

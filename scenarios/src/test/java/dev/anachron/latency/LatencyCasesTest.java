@@ -55,7 +55,7 @@ class LatencyCasesTest {
             warm-up --variant base --set measure={from:_2s,_until:_1s}      | 2 | the window ends before it begins
             preferred-far --variant base --set clients=[{name:_c,_workload:_register,_rate:_9000/s}] --set duration=1s | 1 | the farthest follower gets at most 1,067 entries per second
             pipelining-off                                                  | 0 | 101 ms
-            one-request-whole-run                                           | 0 | longest outage 1.2 s (ann) & too few requests
+            one-request-whole-run                                           | 3 | longest outage 1.2 s (ann) & too few requests
             open-load --variant one-client --set clients.c.arrivals=open --set clients.c.rate=1500/s --set duration=2s | 0 | the queue kept growing & had not succeeded when the run ended
             """)
     void aRun(String command, int code, String said) {

@@ -7,6 +7,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.LoadCounts;
 import dev.anachron.trace.Trace;
@@ -198,12 +199,22 @@ public final class Dossier {
                 && !isWarmUp(request);
     }
 
-    /** Whether a request was slow only because it waited for the first leader. A script's step never counts as such, since it may be the only request. */
+    /**
+     * Whether a request was slow or refused only because there was no leader yet. One without an
+     * answer never counts as such. Nor does a script's step, since it may be the only request.
+     */
     public boolean isWarmUp(Operation request) {
         return load().warmUp().isEarly(request.command(), request.invokedNanos())
+                && (request.ok() || isRefused(request))
                 && request.returnedNanos() - ClientDeadline.nanos(request, load())
                         <= load().warmUp().untilNanos()
                 && load().client(request.client()).workload().nanos() > 0;
+    }
+
+    /** Whether the store answered that a request had failed, before its client gave up. */
+    private boolean isRefused(Operation request) {
+        return request.outcome() == Outcome.FAIL
+                && request.latencyNanos() < load().client(request.client()).timeoutNanos();
     }
 
     /** The trace of the run. */

@@ -417,15 +417,19 @@ public record Transcript(Terminal terminal, Layout layout) {
     Optional<String> conclusion(Report report) {
         List<Met> outcomes = Lists.flatMap(report.variants(), judged -> judged.expectations());
         long all = outcomes.size();
-        long met = Lists.count(outcomes, Met::met);
         if (all == 0) {
             return Optional.empty();
         }
         long untested = report.variants().stream()
                 .mapToLong(judged -> judged.vacuity().untested().size())
                 .sum();
-        long undecided = Lists.count(outcomes, outcome -> !outcome.met() && !outcome.refuted());
-        String count = (met - untested) + " of " + all + " expectations of the scenario met"
+        long met = report.variants().stream()
+                .mapToLong(judged -> Lists.count(
+                        judged.expectations(),
+                        outcome -> outcome.met() && !judged.vacuity().idle(outcome)))
+                .sum();
+        long undecided = all - met - untested - Lists.count(outcomes, Met::refuted);
+        String count = met + " of " + all + " expectations of the scenario met"
                 + (undecided == 0 ? "" : ", " + undecided + " expected only with some seeds")
                 + (untested == 0 ? "" : ", " + untested + " untested");
         return Optional.of(
@@ -434,7 +438,9 @@ public record Transcript(Terminal terminal, Layout layout) {
                     case NOT_MET -> terminal.bad(count) + ".";
                     case UNDECIDED ->
                         terminal.doubtful(count)
-                                + (met + undecided == all ? "." : ", the rest undecided.");
+                                + (met + untested + undecided == all
+                                        ? "."
+                                        : ", the rest undecided.");
                 });
     }
 

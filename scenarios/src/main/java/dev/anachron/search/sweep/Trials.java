@@ -390,7 +390,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
             }
         }
         List<Unmet> unmet = judged.expectations().stream()
-                .filter(met -> !met.met())
+                .filter(met -> !met.met() && met.unmeasured().isEmpty())
                 .map(met -> new Unmet(
                         met.expectation().text(), met.measured(), Judgement.undecided(judged, met)))
                 .toList();

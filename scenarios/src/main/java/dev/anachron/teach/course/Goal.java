@@ -29,6 +29,11 @@ public record Goal(boolean met, String result, String meaning) {
         if (Double.isNaN(measured.value())) {
             return new Goal(met.met(), "The run has no value for " + name, measured.summary());
         }
+        if (met.unmeasured().isPresent()) {
+            String reason = met.unmeasured().get().reason();
+            return new Goal(
+                    false, "The run does not test " + name + ": " + reason, measured.summary());
+        }
         String result = name + " is " + Judgement.shown(judged, met);
         return new Goal(
                 met.met(),

@@ -61,22 +61,24 @@ class UnearnedPointsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            n2      | 10 of 10 points
-            primary | The runs show nothing about your nodes: no fault touched anything
+            n2      | availability: ">= 10%"     | 0 | 10 of 10 points
+            primary | availability: ">= 10%"     | 1 | The runs show nothing about your nodes: no fault touched anything
+            n2      | latency.read.p99: "< 1s"   | 1 | The runs show nothing about your nodes: latency.read.p99 needs 100 reads
             """)
-    void aFaultThatTouchesNothingEarnsNothing(String target, String said) throws IOException {
+    void anUntestedExpectationEarnsNothing(String target, String expect, int code, String said)
+            throws IOException {
         Files.writeString(
                 folder.resolve("task.yaml"),
                 "name: task\nduration: 1s\ncluster: { nodes: 2, protocol: backup-store }\n"
                         + "clients: [{ name: c1, workload: register, rate: 20/s }]\n"
                         + "faults: [{ at: 500ms, for: 100ms, crash: " + target + " }]\n"
-                        + "expect: { availability: \">= 10%\" }\n");
+                        + "expect: { " + expect + " }\n");
         Path lab = Files.writeString(
                 folder.resolve("lab.yaml"),
                 "lab: A lab\nsecret: boats\ntasks: [{ title: A crash, scenario: task.yaml, seeds: 2 }]\n");
         String source = "../docs/labs/backup-store/step-1/BackupStore.java";
         Ran ran = Ran.of("grade", lab.toString(), "--with", source, "--student", "alice");
-        assertThat(ran.out() + ran.err()).contains(said);
-        assertThat(ran.code()).isEqualTo(target.equals("n2") ? 0 : 1);
+        assertThat(ran.unwrapped() + ran.err()).contains(said);
+        assertThat(ran.code()).isEqualTo(code);
     }
 }

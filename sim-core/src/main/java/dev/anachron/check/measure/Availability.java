@@ -4,6 +4,8 @@ import dev.anachron.base.Interval;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 
+import java.util.List;
+
 /**
  * The share of time in which clients were served: the mean of the
  * {@link AvailableShare} over the measuring window.
@@ -31,8 +33,14 @@ public final class Availability extends AbstractMeasure {
 
     @Override
     public double measure(Dossier run) {
+        return with(List.of(), run);
+    }
+
+    /** The availability if the store had also served no client at these times. */
+    static double with(List<Interval> furtherOutages, Dossier run) {
         Interval window = run.load().measuring().window().within(new Interval(0, run.endNanos()));
-        return new AvailableShare(run).whileActive(window.fromNanos(), window.toNanos());
+        return new AvailableShare(run, furtherOutages)
+                .whileActive(window.fromNanos(), window.toNanos());
     }
 
     @Override

@@ -20,9 +20,13 @@ public final class AvailableShare {
     private record Change(long atNanos, int counted, int waiting) {}
 
     public AvailableShare(Dossier run) {
+        this(run, List.of());
+    }
+
+    /** @param furtherOutages times that count against every active client */
+    AvailableShare(Dossier run, List<Interval> furtherOutages) {
         Outages outages = Outages.of(run);
-        boolean scripted = run.byClient().keySet().stream()
-                .allMatch(node -> run.load().client(node).workload().nanos() == 0);
+        boolean scripted = OutageRules.isScripted(run);
         List<Change> changes = new ArrayList<>();
 
         run.byClient().forEach((client, operations) -> {
@@ -32,9 +36,13 @@ public final class AvailableShare {
                     && operations.size() == 1
                     && run.load().client(client).workload().nanos() == 0;
             List<Interval> counted = new ArrayList<>(idle ? List.of() : outages.observed(client));
-            counted.addAll(outages.unavailable(client));
+            List<Interval> unavailable = new ArrayList<>(outages.unavailable(client));
+            Interval workload = run.load().client(client).workload();
+            furtherOutages.forEach(
+                    time -> unavailable.add(scripted ? time : time.within(workload)));
+            counted.addAll(unavailable);
             add(counted, 1, 0, changes);
-            add(outages.unavailable(client), 0, 1, changes);
+            add(unavailable, 0, 1, changes);
         });
         changes.sort(Comparator.comparingLong(Change::atNanos));
         Change now = new Change(0, 0, 0);

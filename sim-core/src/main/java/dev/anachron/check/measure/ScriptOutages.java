@@ -77,11 +77,12 @@ final class ScriptOutages extends ClientOutages {
     private record Missed(long callNanos, long untilNanos) {}
 
     private boolean isSameTrouble(Operation missed, long nextNanos) {
-        return !missed.ok() || OutageRules.isSameTrouble(missed, nextNanos, run);
+        return !missed.ok()
+                || OutageRules.isSameTrouble(missed, missed.returnedNanos(), nextNanos, run);
     }
 
     /** A step represents a second or its own duration, but no time after the next step began. */
-    private static Interval timeOf(Operation step, long nextNanos) {
+    static Interval timeOf(Operation step, long nextNanos) {
         return new Interval(
                 step.invokedNanos(),
                 Math.min(

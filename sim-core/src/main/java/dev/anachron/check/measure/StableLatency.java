@@ -52,6 +52,11 @@ public record StableLatency(int percent) implements Measure {
                         (int) Math.min(sorted.length - 1, (long) sorted.length * percent / 100)];
     }
 
+    /** The number of items that have a latency. */
+    static int items(Dossier run) {
+        return run.answer(SORTED).length;
+    }
+
     /** The latencies of the items that the last read of a set has. */
     private static LongStream millis(History set) {
         List<Operation> reads = set.reads().toList();

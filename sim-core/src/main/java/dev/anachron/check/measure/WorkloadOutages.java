@@ -3,7 +3,6 @@ package dev.anachron.check.measure;
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
 import dev.anachron.base.Measuring;
-import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.RequestSeries.Misses;
@@ -36,7 +35,7 @@ final class WorkloadOutages extends ClientOutages {
     /** The moments at which a store may recover: a fault ends, or a leader is elected. */
     private static final Dossier.Question<TreeSet<Long>> RECOVERIES = part -> {
         TreeSet<Long> nanos = new TreeSet<>(List.of(SimTime.NEVER));
-        part.timeline().faults().forEach(fault -> nanos.add(fault.toNanos()));
+        OutageRules.faults(part).forEach(fault -> nanos.add(fault.toNanos()));
         part.timeline().leaderships().forEach(leader -> nanos.add(leader.fromNanos()));
         return nanos;
     };
@@ -66,9 +65,8 @@ final class WorkloadOutages extends ClientOutages {
                 measuring.skipsElection() ? measuring.window().fromNanos() : 0, SimTime.NEVER);
         boolean isSampled = asksRarely() && requests.stream().anyMatch(Operation::ok);
         for (RequestSeries series : allSeries) {
-            for (Misses misses : series.misses(
-                    (missed, next) -> OutageRules.isSameTrouble(missed, next.invokedNanos(), run)
-                            || next.invokedNanos() < troubleEndNanos(missed, series.part))) {
+            for (Misses misses : series.misses((missed, next) -> OutageRules.isSameTrouble(
+                    missed, troubleEndNanos(missed, series.part), next.invokedNanos(), run))) {
                 long answerNanos = Math.min(
                         series.answerAfter(misses.last()),
                         troubleEndNanos(misses.last(), series.part));
@@ -87,17 +85,19 @@ final class WorkloadOutages extends ClientOutages {
         }
     }
 
-    /** When the trouble behind a miss ended: at its late answer, or after a failure at the first timely answer since a possible recovery. */
+    /**
+     * When the trouble behind a miss ended: at its late answer, or after a failure at the first
+     * timely answer since a possible recovery. The moment at which the client gave up says nothing
+     * about the store.
+     */
     private long troubleEndNanos(Operation missed, Dossier part) {
         if (missed.ok()) {
             return missed.returnedNanos();
         }
         long recoveryNanos = recoveryNanos(missed, part);
-        return Math.max(
-                missed.returnedNanos(),
-                allSeries.stream()
-                        .mapToLong(series -> series.answerFrom(recoveryNanos))
-                        .reduce(SimTime.NEVER, Math::min));
+        return allSeries.stream()
+                .mapToLong(series -> series.answerFrom(recoveryNanos))
+                .reduce(SimTime.NEVER, Math::min);
     }
 
     private static long recoveryNanos(Operation missed, Dossier part) {
@@ -116,7 +116,7 @@ final class WorkloadOutages extends ClientOutages {
                         .anyMatch(other -> other.part.equals(keys.part)
                                 && other.kind == keys.kind
                                 && other.workedIn(early))
-                && run.timeline().faults().stream()
+                && OutageRules.faults(run).stream()
                         .filter(fault -> fault.overlapNanos(early.fromNanos(), early.toNanos()) > 0)
                         .filter(fault -> !keys.workedIn(new Interval(
                                 fault.fromNanos() + ClientDeadline.LEAST_NANOS, time.fromNanos())))
@@ -133,7 +133,7 @@ final class WorkloadOutages extends ClientOutages {
         long fromNanos = misses.first().invokedNanos();
         if (last.ok() && misses.series().answerAfter(last) > workload.toNanos()) {
             // Answers that are late until the client stops asking show no recovery.
-            long endNanos = askingEndNanos(last.client().owner());
+            long endNanos = OutageRules.askingTime(last.client().owner(), run).toNanos();
             boolean atEnd = endNanos - last.returnedNanos() < OutageRules.PAUSE_NANOS
                     && recoveryNanos(last, misses.series().part) >= endNanos;
             return new Interval(fromNanos, Math.max(answerNanos, atEnd ? endNanos : 0));
@@ -146,14 +146,6 @@ final class WorkloadOutages extends ClientOutages {
         return new Interval(
                 neverServed ? workload.fromNanos() : fromNanos,
                 Math.max(workload.toNanos(), timeOf(end).toNanos()));
-    }
-
-    /** When the client stopped asking: at the end of its workload, or earlier if it stopped for good. */
-    private long askingEndNanos(NodeId client) {
-        return run.timeline().timesWithout(List.of(client), run.endNanos()).stream()
-                .filter(stop -> stop.toNanos() >= workload.toNanos())
-                .mapToLong(Interval::fromNanos)
-                .reduce(workload.toNanos(), Math::min);
     }
 
     /** The outage as it is reported: it begins only at the first missed request if any client had been served before that. */
