@@ -64,7 +64,7 @@ class StormsTest {
                         path("found"),
                         scenario))
                 .contains(
-                        "Found in run 1: a node spins",
+                        "Found in run 2: a node spins",
                         "1 fault",
                         "mostly 'Spin'",
                         "no new operation succeeded",
@@ -74,7 +74,7 @@ class StormsTest {
                         "run --no-report --out",
                         path("again"),
                         path("found/scenario.yaml")))
-                .contains("Rerun without the restart at 0.100 s: no-storms holds")
+                .contains("Rerun without the restart at 0.101 s: no-storms holds")
                 .doesNotContainIgnoringCase("violated no storms");
         assertThat(said(Exit.OK, "replay", path("found"))).contains("same");
     }

@@ -96,7 +96,7 @@ class WrittenClientsTest {
                 out.note(new Fact.Append(entry, timer));
                 out.note(new Fact.Commit(index));
                 out.note(new Fact.Apply(entry, timer, null, true));
-                out.setTimer(timer, SimTime.MILLI);
+                out.setTimer(timer, SimTime.MILLI / 5);
             }
         }
 
@@ -194,8 +194,10 @@ class WrittenClientsTest {
                 script: [{ at: 1s, client: c, write: { x: 1 } }, { at: 110s, client: c, read: x }]
                 """);
 
-        assertThat(symptoms(hunt(scenario, Scope.OPEN, 1)))
-                .containsExactly(FailureSignature.Kind.VIOLATION);
+        Hunt.Result result = hunt(scenario, Scope.OPEN, 1);
+
+        assertThat(symptoms(result)).containsExactly(FailureSignature.Kind.VIOLATION);
+        assertThat(result.failedRuns().getFirst().yaml()).contains("110s").doesNotContain("faults");
     }
 
     @Test
