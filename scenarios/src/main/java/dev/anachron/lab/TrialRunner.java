@@ -16,6 +16,7 @@ import dev.anachron.report.NoStorms;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
+import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
@@ -175,7 +176,7 @@ final class TrialRunner {
                     Progress.NONE,
                     judged -> judged,
                     new Runs.Maker("", "a test")));
-            Judged judged = report.variants().getFirst();
+            Judged judged = Judgement.asking(promise, report.variants().getFirst());
             Finding finding = Findings.named(judged, promise)
                     .orElseThrow(() -> new AssertionError(
                             promise + " does not apply to this cluster and its clients"));

@@ -112,6 +112,29 @@ public final class Judgement {
         return Objects.requireNonNull(Promises.verdicts(List.of(checker), run).get(checker));
     }
 
+    /** Adds the verdict on a rule of consensus that a command or test asks for, if the scenario did not. */
+    public static Judged asking(String promise, Judged judged) {
+        List<Checker> missing = Checkers.OF_CONSENSUS.stream()
+                .filter(rule -> rule.name().equals(promise)
+                        && !judged.setup().cluster().protocol().usesConsensus()
+                        && Findings.named(judged, promise).isEmpty())
+                .toList();
+        if (missing.isEmpty()) {
+            return judged;
+        }
+        List<Finding> all = new ArrayList<>(judged.findings());
+        all.addAll(findings(missing, _ -> verdict(promise, judged.run())));
+        return new Judged(
+                judged.variant(),
+                judged.run(),
+                judged.dossier(),
+                all,
+                judged.measures(),
+                judged.expectations(),
+                judged.others(),
+                judged.selected());
+    }
+
     /** The checkers that apply to the clients' operations, or that are requested. */
     private static List<Checker> checkers(Simulated simulated) {
         Variant variant = simulated.variant();
@@ -168,6 +191,8 @@ public final class Judgement {
         boolean logs = simulated.variant().setup().usesLogs();
         return Stream.concat(
                         specific.stream(), models.stream().filter(isAsked.or(model -> !replaces)))
+                .filter(isAsked.or(checker -> cluster.protocol().usesConsensus()
+                        || !Checkers.OF_CONSENSUS.contains(checker)))
                 .filter(checker -> !logs || Checkers.appliesToLogs(checker.name()))
                 .toList();
     }

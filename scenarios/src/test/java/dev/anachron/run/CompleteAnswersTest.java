@@ -157,7 +157,7 @@ class CompleteAnswersTest {
     @Test
     void aCureThatLosesWritesDoesNotSeemToCostOnlyTime() throws Exception {
         assertThat(printed("cure-loses-writes"))
-                .contains("no deleted item came back. But 12 acknowledged writes were lost.");
+                .contains("no deleted item came back. But 11 acknowledged writes were lost.");
     }
 
     @Test

@@ -39,6 +39,7 @@ class RepeatedLogsTest {
                   - { at: 1000ms, for: 20ms, crash: n3 }
                   - { at: 1150ms, for: 20ms, crash: n3 }
                   - { at: 1300ms, for: 20ms, crash: n3 }
+                about: state-machine-safety
                 """.replace("PROTOCOL", protocol).replace("NODES", "" + nodes);
         try (TraceStores file = new TraceStores(folder, 0)) {
             Judged judged = judged(yaml, file);

@@ -51,6 +51,15 @@ public final class Checkers {
     /** The checker for clusters whose nodes crash by their exceptions. In other clusters, an exception ends the simulation. */
     public static final Checker NO_EXCEPTIONS = new NoExceptions();
 
+    private static final Checker LEADER_COMPLETENESS =
+            new InvariantChecker(new LeaderCompleteness());
+    private static final Checker STATE_MACHINE_SAFETY =
+            new InvariantChecker(new StateMachineSafety());
+
+    /** The rules that only consensus keeps. A failover without it may drop applied entries by design. */
+    public static final List<Checker> OF_CONSENSUS =
+            List.of(LEADER_COMPLETENESS, STATE_MACHINE_SAFETY);
+
     /** The consistency models and invariants for clients that send single operations, in order of name. */
     public static final List<Checker> GENERAL = List.of(
             new InvariantChecker(new Agreement()),
@@ -63,7 +72,7 @@ public final class Checkers {
             new InvariantChecker(new ElectionSafety()),
             new InvariantChecker(new Integrity()),
             new InvariantChecker(new LeaderAppendOnly()),
-            new InvariantChecker(new LeaderCompleteness()),
+            LEADER_COMPLETENESS,
             new Linearizable(),
             new InvariantChecker(new LogMatching()),
             new MonotonicReads(),
@@ -74,7 +83,7 @@ public final class Checkers {
             new Regular(),
             new Safe(),
             new Sequential(),
-            new InvariantChecker(new StateMachineSafety()),
+            STATE_MACHINE_SAFETY,
             new StrongClockCondition(),
             new Termination(),
             new TokenOrder(),

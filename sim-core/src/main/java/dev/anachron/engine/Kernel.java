@@ -172,6 +172,7 @@ final class Kernel implements ProcessContext.Supervisor {
                 disks.found(),
                 transport.traitors.liars(),
                 nodes.haveOneProtocol() ? nodes.protocol().finalState(disks.nodes()) : null,
+                nodes.haveOneProtocol() && nodes.protocol().notesEveryCopy(),
                 causes == null ? new TreeMap<>() : causes.underWay(),
                 exceptions,
                 nodes.protocol().localMessages(),

@@ -76,6 +76,14 @@ public interface Protocol {
         return List.of();
     }
 
+    /**
+     * Whether the entries that nodes commit and apply are meant to be agreed for good. If not, the
+     * rules of consensus judge a run only if its scenario asks for them.
+     */
+    default boolean usesConsensus() {
+        return true;
+    }
+
     /** The rules that each step of its nodes keeps, such as {@link StepRules#RAFT}. With them a search finds mistakes before these do harm. */
     default StepRules stepRules(Deployment deployment) {
         return StepRules.NONE;
@@ -197,6 +205,14 @@ public interface Protocol {
      */
     default @Nullable FinalState finalState(List<Node> nodes) {
         return null;
+    }
+
+    /**
+     * Whether the nodes' facts and the {@link #finalState} are known to show every copy of every
+     * write. Then they alone decide which writes are lost. Otherwise reads can prove a loss, too.
+     */
+    default boolean notesEveryCopy() {
+        return false;
     }
 
     /** The run is over, or has failed. */

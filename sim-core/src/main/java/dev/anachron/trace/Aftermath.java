@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     a restart, and the facts that it would note if it started then
  * @param liars the nodes that were traitors at some time, whose data does not count
  * @param finalState what the nodes of all shards hold together; null if their protocol does not say
+ * @param notesEveryCopy whether the facts and the final state are known to show every copy of a write
  * @param underWay by their ids, the disturbed messages that no receiver has taken up
  * @param exceptions the exceptions that crashed nodes, in the order of time
  * @param localMessages the number of messages of nodes that did not use the network
@@ -40,6 +41,7 @@ public record Aftermath(
         List<Insight> onDisks,
         SortedSet<NodeId> liars,
         @Nullable FinalState finalState,
+        boolean notesEveryCopy,
         SortedMap<Long, Disturbance> underWay,
         List<NodeException> exceptions,
         long localMessages,
@@ -67,6 +69,7 @@ public record Aftermath(
                 onDisks,
                 liars,
                 null,
+                false,
                 new TreeMap<>(),
                 List.of(),
                 0,
@@ -88,6 +91,7 @@ public record Aftermath(
                 Lists.filter(onDisks, event -> concerned.test(new NodeId(event.place()))),
                 liars.stream().filter(concerned).collect(Collectors.toCollection(TreeSet::new)),
                 finalState,
+                notesEveryCopy,
                 underWay,
                 Lists.filter(exceptions, exception -> concerned.test(exception.node())),
                 localMessages,
@@ -111,6 +115,7 @@ public record Aftermath(
                         event -> event instanceof Noted noted ? events.asKept(noted) : event),
                 liars,
                 finalState,
+                notesEveryCopy,
                 underWay,
                 exceptions,
                 localMessages,

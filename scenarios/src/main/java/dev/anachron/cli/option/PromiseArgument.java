@@ -46,7 +46,10 @@ public final class PromiseArgument {
                 loaded.scenario(),
                 Runs.Simulator.keeping(stores),
                 arguments.headline(terminal, true));
-        List<Judged> variants = WorkLine.during(terminal, "judging", () -> Judgement.check(runs));
+        List<Judged> variants =
+                WorkLine.during(terminal, "judging", () -> Judgement.check(runs)).stream()
+                        .map(judged -> promise == null ? judged : Judgement.asking(promise, judged))
+                        .toList();
         List<Broken> broken = RunSummary.of(loaded.scenario(), variants).applyTo(variants).stream()
                 .flatMap(judged ->
                         broken(judged).map(finding -> new Broken(judged, finding)).stream())

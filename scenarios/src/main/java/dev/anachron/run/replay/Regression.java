@@ -121,7 +121,7 @@ public final class Regression {
                 variant.name(),
                 sameEvents,
                 firstDifference,
-                changedVerdicts(variant, now.verdicts()),
+                changedVerdicts(variant, now),
                 changedNumbers(stored, variant, now),
                 FailureStatus.of(variant, stored.unmet(variant), now),
                 Lists.map(now.vacuity().untested(), met -> met.expectation().text()));
@@ -151,11 +151,10 @@ public final class Regression {
     }
 
     /** The changed verdicts. Checkers that did not exist then are left out. */
-    private static List<Change> changedVerdicts(
-            StoredResult.Variant then, Map<String, Verdict> now) {
+    private static List<Change> changedVerdicts(StoredResult.Variant then, Judged now) {
         List<Change> changed = new ArrayList<>();
         then.verdicts().forEach((checker, verdict) -> {
-            Verdict other = now.get(checker);
+            Verdict other = Judgement.asking(checker, now).verdicts().get(checker);
             if (other == null) {
                 changed.add(new Change(checker, verdict, "not asked", ""));
             } else if (!other.status().text().equals(verdict)) {

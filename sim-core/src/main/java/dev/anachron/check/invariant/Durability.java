@@ -12,6 +12,7 @@ import dev.anachron.check.lost.Losses;
 import dev.anachron.check.observed.FullReplication;
 import dev.anachron.check.observed.ObservedLosses;
 import dev.anachron.check.observed.ObservedLosses.Missing;
+import dev.anachron.check.observed.UnprovenLosses;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
  * node that is down, no node keeps it for another one, and every node that still has it will
  * replace it by the log of a later epoch. Its place in the log does not matter.
  *
- * <p>It is also lost if {@linkplain ObservedLosses reads prove that}, whatever the nodes have noted.
+ * <p>Unless the nodes are known to note every copy, a change is also lost if {@linkplain
+ * ObservedLosses reads prove that}.
  *
  * <p>A participant that has voted for a transaction and will still learn of its commit counts as having its writes. An
  * entry that only a backup has, and the primary lacks, does not count.
@@ -52,7 +54,7 @@ public final class Durability extends TraceChecker {
     @Override
     public Verdict check(Dossier part) {
         List<Operation> byFacts = ProvenLosses.byFacts(part);
-        ObservedLosses byReads = ProvenLosses.byReads(part);
+        List<Missing> byReads = ProvenLosses.byReads(part);
         if (!byFacts.isEmpty()) {
             Operation first = byFacts.getFirst();
             return invalid(
@@ -63,11 +65,11 @@ public final class Durability extends TraceChecker {
                                     .map(fact -> evidence(fact, part))
                                     .toList())
                     .with(Losses.first(Losses.forGood(part)));
-        } else if (!byReads.lost().isEmpty()) {
-            return lostByReads(byReads.lost().getFirst(), part)
-                    .with(Losses.first(Losses.forGood(part)));
+        } else if (!byReads.isEmpty()) {
+            return lostByReads(byReads.getFirst(), part).with(Losses.first(Losses.forGood(part)));
         }
-        Optional<Missing> doubtful = byReads.doubtful();
+        UnprovenLosses unproven = new UnprovenLosses(part);
+        Optional<Missing> doubtful = unproven.suspected();
         int keptCount = ProvenLosses.hasFacts(part) ? BindingWrites.of(part).size() : 0;
         if (keptCount > 0) {
             return Verdict.validFor(
@@ -85,7 +87,7 @@ public final class Durability extends TraceChecker {
         } else if (!ProvenLosses.hasWrites(part)) {
             return Verdict.untested("Nothing to judge: no write was acknowledged.");
         }
-        return byReads.isComplete()
+        return unproven.areRuledOut()
                 ? Verdict.valid("The last reads lack no write that was acknowledged before them.")
                 : Verdict.untested(
                         "Nothing to judge: no node noted that it applied an entry, and the reads do not show what survived.");

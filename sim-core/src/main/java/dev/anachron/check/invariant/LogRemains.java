@@ -47,7 +47,8 @@ final class LogRemains implements Remains {
     private boolean anyApplied;
     private boolean anySnapshot;
 
-    private final @Nullable LogCopy leading;
+    /** The copies that the others follow. Only a split brain within one epoch has several. */
+    private final List<LogCopy> leading;
 
     private final Trace trace;
     /** By entry, the facts of its appending; null until it is needed. */
@@ -69,7 +70,17 @@ final class LogRemains implements Remains {
                 .max(Comparator.comparingLong(LogCopy::epoch)
                         .thenComparingLong(LogCopy::leads)
                         .thenComparingLong(LogCopy::length))
-                .orElse(null);
+                .map(this::withRivals)
+                .orElse(List.of());
+    }
+
+    /** Neither of two leaders of the same epoch deposes the other, so both go on serving. */
+    private List<LogCopy> withRivals(LogCopy latest) {
+        return latest.leads() < Math.max(1, latest.epoch())
+                ? List.of(latest)
+                : copies.values().stream()
+                        .filter(copy -> copy.leads() == latest.leads())
+                        .toList();
     }
 
     private void see(Insight event) {
@@ -112,8 +123,8 @@ final class LogRemains implements Remains {
                 .map(copy -> copy.node)
                 .toList();
         return " as entry " + lost.version()
-                + (!keepers.isEmpty() && leading != null
-                        ? ", but " + leading.node
+                + (!keepers.isEmpty() && !leading.isEmpty()
+                        ? ", but " + leading.getFirst().node
                                 + ", whose log the others follow in the end, does not have it. It survives only on "
                                 + NodeId.list(keepers) + "."
                         : ", and in the end no replica has it.");
@@ -122,17 +133,26 @@ final class LogRemains implements Remains {
     @Override
     public boolean has(Operation write) {
         Fact.Append change = entryOf(write);
-        if (change == null || leading == null) {
+        if (change == null || leading.isEmpty()) {
             return false;
         }
         return decisionsAreFinal
                 ? copies.values().stream().anyMatch(copy -> copy.hasExecuted(change))
                         || (copies.values().stream().noneMatch(copy -> copy.hasAnother(change))
                                 && isUnderWay(change))
-                : isKept(change, leading)
+                : isKept(change)
                         || attempts().getOrDefault(change.content(), new LinkedHashSet<>()).stream()
-                                .anyMatch(version -> isKept(
-                                        new Fact.Append(version, change.content()), leading));
+                                .anyMatch(version ->
+                                        isKept(new Fact.Append(version, change.content())));
+    }
+
+    private boolean isKept(Fact.Append change) {
+        for (LogCopy leader : leading) {
+            if (isKept(change, leader)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isKept(Fact.Append change, LogCopy leading) {

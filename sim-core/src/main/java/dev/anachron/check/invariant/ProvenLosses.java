@@ -8,6 +8,8 @@ import dev.anachron.check.Silence;
 import dev.anachron.check.Violation.LostWrite;
 import dev.anachron.check.Violation.LostWrite.Proof;
 import dev.anachron.check.observed.ObservedLosses;
+import dev.anachron.check.observed.ObservedLosses.Missing;
+import dev.anachron.check.observed.UnprovenLosses;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
@@ -20,12 +22,11 @@ import java.util.stream.Stream;
 /** The acknowledged writes of one shard that are lost for good, by the facts of its nodes or by its reads. */
 public final class ProvenLosses {
     private static final Retained<List<Operation>> BY_FACTS = ProvenLosses::findByFacts;
-    private static final Question<ObservedLosses> BY_READS =
-            part -> new ObservedLosses(part, part.answer(BY_FACTS));
+    private static final Question<List<Missing>> BY_READS = ProvenLosses::findByReads;
     private static final Retained<List<LostWrite>> PROVEN = part -> Stream.concat(
                     part.answer(BY_FACTS).stream()
                             .map(write -> new LostWrite(write, Proof.NO_COPY, null)),
-                    part.answer(BY_READS).lost().stream()
+                    part.answer(BY_READS).stream()
                             .map(missing -> new LostWrite(
                                     part.history().find(missing.write().id()).orElseThrow(),
                                     Proof.NEVER_READ,
@@ -46,7 +47,7 @@ public final class ProvenLosses {
         return part.answer(BY_FACTS);
     }
 
-    static ObservedLosses byReads(Dossier part) {
+    static List<Missing> byReads(Dossier part) {
         return part.answer(BY_READS);
     }
 
@@ -59,7 +60,7 @@ public final class ProvenLosses {
         return parts(run).stream()
                 .allMatch(part -> (hasFacts(part) && !BindingWrites.of(part).isEmpty())
                         || (!part.clientsOnly() && !hasWrites(part))
-                        || byReads(part).isComplete());
+                        || new UnprovenLosses(part).areRuledOut());
     }
 
     private static List<Dossier> parts(Dossier run) {
@@ -82,6 +83,13 @@ public final class ProvenLosses {
         }
         Remains remains = part.answer(REMAINS);
         return Lists.filter(BindingWrites.of(part), write -> !remains.has(write));
+    }
+
+    /** A read asks few copies, so it cannot overrule facts that show them all. */
+    private static List<Missing> findByReads(Dossier part) {
+        return hasFacts(part) && part.trace().aftermath().notesEveryCopy()
+                ? List.of()
+                : new ObservedLosses(part, byFacts(part)).lost();
     }
 
     private static Remains findRemains(Dossier part) {

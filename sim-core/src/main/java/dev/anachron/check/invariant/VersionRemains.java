@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class VersionRemains implements Remains {
     private final DistinctVersions versions;
     private final Ancestry ancestry;
+    private final Removals removals = new Removals();
     private final Trace trace;
     private final Set<NodeId> liars;
     /** By object and node, the versions that the node holds as a replica. */
@@ -60,7 +62,7 @@ final class VersionRemains implements Remains {
 
     /** By object, the acknowledged versions that are not lost so far. */
     private final Map<String, KeptVersions> kept = new LinkedHashMap<>();
-    /** The versions that vanished without being lost; see {@link #excuseOverwritten}. */
+    /** The versions that vanished without being lost; see {@link #searchForLosses}. */
     private final NavigableSet<Version> excused = new TreeSet<>();
 
     /** The objects of which a copy has vanished since the last search for losses. That copy may have been the last. */
@@ -71,6 +73,9 @@ final class VersionRemains implements Remains {
 
     private @Nullable Comebacks comebacks;
     private long nowNanos;
+
+    /** Whether a node has fallen back to its disk since the last search for losses. */
+    private boolean rolledBack;
 
     /**
      * What a client asked for. The time of the call tells equal commands apart, except those that add an item: the item is
@@ -190,17 +195,29 @@ final class VersionRemains implements Remains {
 
     /** Gives up the acknowledged versions that no copy keeps any more. */
     private void searchForLosses() {
-        if (keysToSearch.isEmpty()) {
-            return;
+        for (String key : keysToSearch) {
+            List<Version> vanished = kept(key).removeLost();
+            vanished.forEach(this::excuseIfRemoved);
+            if (!rolledBack) {
+                excuseOverwritten(key, vanished);
+            }
         }
-        keysToSearch.forEach(key -> excuseOverwritten(key, kept(key).removeLost()));
         keysToSearch.clear();
+        rolledBack = false;
+    }
+
+    private void excuseIfRemoved(Version vanished) {
+        Write change = Objects.requireNonNull(versions.find(vanished));
+        Stream<Value> values = copies(change.command().key(), Collections.emptySet())
+                .map(copy -> Objects.requireNonNull(versions.find(copy)).what().value());
+        if (removals.needsNoCopy(change, values)) {
+            excused.add(vanished);
+        }
     }
 
     /**
      * Excuses the versions that vanished only because a late retry replaced the version that had overwritten them. For
-     * example, x=2 overwrites x=1, and then a late retry of an older request replaces x=2: x=2 is lost, but x=1 is not. A
-     * rollback excuses nothing, since it leaves no copy that was written after the vanished versions.
+     * example, x=2 overwrites x=1, and then a late retry of an older request replaces x=2: x=2 is lost, but x=1 is not.
      */
     private void excuseOverwritten(String key, List<Version> vanished) {
         vanished.stream()
@@ -229,6 +246,7 @@ final class VersionRemains implements Remains {
 
     /** Replaces the copies of a crashed node by those that it will find on its disk. */
     private void restoreFromDisk(NodeId node, Comebacks.Found found) {
+        rolledBack = true;
         replicated.forEach((key, byNode) -> {
             SortedSet<Version> held = byNode.remove(node);
             if (held != null) {
@@ -264,6 +282,7 @@ final class VersionRemains implements Remains {
 
     private void addAttempt(Write write, NodeId client) {
         ancestry.add(write);
+        removals.add(write);
         attempts.computeIfAbsent(
                         Request.of(client, write.command(), write.beganNanos()),
                         _ -> new ArrayList<>())
@@ -282,9 +301,14 @@ final class VersionRemains implements Remains {
 
     private void acknowledge(Version version, long atNanos) {
         Write write = versions.acknowledge(version, atNanos);
-        if (write != null && kept(write.command().key()).remains(write.version())) {
+        if (write == null) {
+            return;
+        }
+        if (kept(write.command().key()).remains(write.version())) {
             keep(write);
             keepSources(write);
+        } else {
+            excuseIfRemoved(write.version());
         }
     }
 

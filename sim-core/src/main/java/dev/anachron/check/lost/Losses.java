@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The acknowledged writes that are missing in the end, each with its proof. {@code durability}, {@code nothing-lost} and the
- * counts of losses all filter this list. Facts of nodes add to what reads prove, and never overrule it.
+ * counts of losses all filter this list.
  */
 public final class Losses {
     private static final Retained<List<LostWrite>> QUESTION = Losses::find;

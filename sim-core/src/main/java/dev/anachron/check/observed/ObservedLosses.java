@@ -1,7 +1,5 @@
 package dev.anachron.check.observed;
 
-import static dev.anachron.base.BinarySearch.firstIndex;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
@@ -9,10 +7,8 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Operations;
-import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
-import dev.anachron.trace.Aftermath;
-import dev.anachron.trace.Span;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -21,12 +17,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the acknowledged writes that reads prove lost, without using what the nodes have noted. A
@@ -39,7 +32,6 @@ public final class ObservedLosses {
     private final Dossier run;
     private final BitSet alreadyLost = new BitSet();
     private final List<Missing> lost = new ArrayList<>();
-    private @Nullable SettlingTimes settling;
 
     /** A write and a read that lacks it. Either may be a statement of a transaction. */
     public record Missing(Operation write, Operation read) {}
@@ -65,13 +57,6 @@ public final class ObservedLosses {
     /** The lost writes besides the known ones. */
     public List<Missing> lost() {
         return List.copyOf(lost);
-    }
-
-    private SettlingTimes settling() {
-        if (settling == null) {
-            settling = new SettlingTimes(run);
-        }
-        return settling;
     }
 
     /** A quick test that skips most objects: those without stale reads, or whose replicas only lag a little. */
@@ -100,7 +85,7 @@ public final class ObservedLosses {
                 continue;
             }
             Object overwritten = object.type() instanceof Register ? first.id() : "";
-            boolean calm = settling().isCalm(read, SettlingTimes.OF_NODE_NANOS);
+            boolean calm = SettlingTimes.of(run).isCalm(read, SettlingTimes.OF_NODE_NANOS);
             if (tried.add(
                     List.of(SettlingTimes.node(read), read.client().owner(), overwritten, calm))) {
                 deciding.add(i);
@@ -113,7 +98,7 @@ public final class ObservedLosses {
         for (int i : deciding) {
             Operation read = object.reads().get(i).read();
             List<Operation> missing =
-                    neverShownFrom(object, i, write -> settling().mustShow(read, write));
+                    neverShownFrom(object, i, write -> SettlingTimes.of(run).mustShow(read, write));
             if (!missing.isEmpty() && RequestLog.of(run).isStrong(read)) {
                 addLosses(
                         hasOneCopy(object) ? neverShownFrom(object, i, write -> true) : missing,
@@ -143,43 +128,42 @@ public final class ObservedLosses {
         List<Operation> last = Lists.map(reads.subList(from, reads.size()), ObservedRead::read);
         if (!isMarkedFinal
                 && !last.stream()
-                        .allMatch(
-                                read -> settling().isCalm(read, SettlingTimes.OF_REPLICAS_NANOS))) {
+                        .allMatch(read -> SettlingTimes.of(run)
+                                .isCalm(read, SettlingTimes.OF_REPLICAS_NANOS))) {
             return;
         }
         // Replicas that have not merged yet may each have a part of a sum.
         if (object.type() instanceof Counter && !isOneSum(object, last)) {
             return;
         }
-        long lackedSinceNanos = object.type() instanceof Register
-                ? lackedByAllSinceNanos(reads.subList(from, reads.size()))
-                : 0;
-        List<Operation> missing = neverShownFrom(
-                object,
-                from,
-                write -> !(write.command() instanceof Command.Remove)
-                        && (isMarkedFinal
-                                || (isLongBefore(write, first) && !wasOnlyLate(write, object))));
-        // A strong read speaks for the whole store, and a weak one only for its node.
         addLosses(
-                missing.stream()
-                        .filter(write -> write.returnedNanos() >= lackedSinceNanos
-                                || RequestLog.of(run).isStrong(first))
-                        .toList(),
+                lackedAtEachNode(
+                        object,
+                        from,
+                        write -> !(write.command() instanceof Command.Remove)
+                                && (isMarkedFinal
+                                        || (isLongBefore(write, first)
+                                                && !wasOnlyLate(write, object)))),
                 first);
     }
 
-    /** The time of the first write that each of these nodes lacked. A node that shows a later value may have had the earlier ones. */
-    private static long lackedByAllSinceNanos(List<ObservedRead> reads) {
-        Map<NodeId, Long> byNode = new LinkedHashMap<>();
-        for (ObservedRead read : reads) {
-            Operation missed = read.first();
-            byNode.merge(
-                    SettlingTimes.node(read.read()),
-                    missed == null ? SimTime.NEVER : missed.returnedNanos(),
-                    Math::min);
+    /**
+     * The writes that each node lacks in its first read from this one on. A node that shows a later
+     * write, or a later removal of the item, may have had the write. Sums do not name their parts,
+     * so the first one speaks for all.
+     */
+    private List<Operation> lackedAtEachNode(
+            ObservedObject object, int from, Predicate<Operation> eligible) {
+        Set<Operation> lacked = new LinkedHashSet<>(neverShownFrom(object, from, eligible));
+        Set<NodeId> asked = new TreeSet<>();
+        for (int i = from; i < object.reads().size() && !(object.type() instanceof Counter); i++) {
+            boolean isFirstOfNode =
+                    asked.add(SettlingTimes.node(object.reads().get(i).read()));
+            if (isFirstOfNode && i > from && !lacked.isEmpty()) {
+                lacked = new LinkedHashSet<>(neverShownFrom(object, i, lacked::contains));
+            }
         }
-        return Collections.max(byNode.values());
+        return List.copyOf(lacked);
     }
 
     /** Whether every replica got the write, and no read contradicts that: neither the last one, nor a strong one. */
@@ -219,12 +203,12 @@ public final class ObservedLosses {
 
     /** Finds losses in a history from a file, which shows neither all nodes nor their recovery. */
     private void findInRecorded(ObservedObject object) {
-        int from = firstFinalRead(object);
+        int from = object.firstFinalRead(run.history());
         if (from < object.reads().size()) {
             addLosses(
-                    neverShownFrom(object, from, write -> true),
+                    lackedAtEachNode(object, from, write -> true),
                     object.reads().get(from).read());
-        } else if (from > 0) {
+        } else if (from > 0 && !run.history().circumstances().leaderless()) {
             Operation last = object.reads().get(from - 1).read();
             boolean nodeIsKnown = last.servedBy() != null || !(object.type() instanceof Register);
             addLosses(
@@ -236,26 +220,6 @@ public final class ObservedLosses {
                                     && isLongBefore(write, last)),
                     last);
         }
-    }
-
-    /**
-     * The index of the first final read; the number of reads if there is none. Without marks, the
-     * last read of a counter or collection is final if it follows all acknowledged changes, or any
-     * insertion into a set.
-     */
-    private int firstFinalRead(ObservedObject object) {
-        List<ObservedRead> reads = object.reads();
-        if (run.history().circumstances().finalReadsNanos() != SimTime.NEVER || reads.isEmpty()) {
-            return firstIndex(reads, read -> run.history().isFinal(read.read()));
-        }
-        Operation last = reads.getLast().read();
-        boolean decides = !(object.type() instanceof Register)
-                && !object.accesses().ofTransactions()
-                && (object.acknowledged().allMatch(operation -> operation.precedes(last))
-                        || object.acknowledged()
-                                .anyMatch(operation -> operation.command() instanceof Command.Insert
-                                        && operation.precedes(last)));
-        return reads.size() - (decides ? 1 : 0);
     }
 
     private List<Operation> neverShownFrom(
@@ -271,72 +235,5 @@ public final class ObservedLosses {
                 lost.add(new Missing(write, read));
             }
         }
-    }
-
-    /** A write that reads never showed again after a crash of its node or for a long time, although its loss is not proven. */
-    public Optional<Missing> doubtful() {
-        for (ObservedObject object : ObservedObject.of(run)) {
-            ObservedRead last = object.lastRead();
-            Operation write = last == null ? null : last.first();
-            if (last != null
-                    && write != null
-                    && (last.staleNanos() >= SettlingTimes.OF_NODE_NANOS
-                            || settling().crashedBetween(write, last.read()))) {
-                return Optional.of(new Missing(write, last.read()));
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Whether reads show that nothing is lost. */
-    public boolean isComplete() {
-        List<ObservedObject> changed = Lists.filter(
-                ObservedObject.of(run),
-                object -> object.acknowledged().findAny().isPresent());
-        return run.clientsOnly()
-                ? changed.stream()
-                        .anyMatch(object -> !(object.type() instanceof Register)
-                                && firstFinalRead(object) < object.reads().size())
-                : changed.stream().allMatch(this::isConfirmed)
-                        && changed.stream().anyMatch(ObservedLosses::wasTested);
-    }
-
-    /** Whether the last read lacks nothing and follows the last crash, and no change can have hidden a loss. */
-    private boolean isConfirmed(ObservedObject object) {
-        ObservedRead last = object.lastRead();
-        return last != null
-                && last.missed() == 0
-                && last.read().invokedNanos() > settling().lastCrashNanos()
-                && !mayHideLoss(object);
-    }
-
-    /** Once something has gone wrong, a change that overwrites or removes can hide a loss, and so can an addition without an answer. */
-    private boolean mayHideLoss(ObservedObject object) {
-        Aftermath aftermath = run.trace().aftermath();
-        long troubleNanos = Stream.of(
-                        run.timeline().faults().stream()
-                                .filter(span -> aftermath.hadEffect(span.began().fault()))
-                                .map(Span::fromNanos),
-                        run.timeline().stops().stream()
-                                .filter(span -> aftermath.hadEffect(span.began().fault()))
-                                .map(Span::fromNanos),
-                        object.reads().stream()
-                                .filter(read -> read.missed() > 0)
-                                .map(read -> read.read().invokedNanos()))
-                .flatMap(times -> times)
-                .min(Long::compare)
-                .orElse(SimTime.NEVER);
-        return object.accesses().changes().size() > 1
-                && object.accesses().changes().stream()
-                        .filter(change -> change.latestEffectNanos() > troubleNanos)
-                        .anyMatch(change -> Effect.of(change) != null
-                                || change.command() instanceof Command.Remove
-                                || (change.command() instanceof Command.Add && !change.ok()));
-    }
-
-    /** Whether a read followed a write. */
-    private static boolean wasTested(ObservedObject object) {
-        Operation last = object.reads().getLast().read();
-        return object.acknowledged().anyMatch(operation -> operation.precedes(last));
     }
 }

@@ -1,5 +1,9 @@
 package dev.anachron.check.observed;
 
+import static dev.anachron.base.BinarySearch.firstIndex;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.ObjectKind;
@@ -77,6 +81,25 @@ record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads
             from--;
         }
         return type.neverShown(stale.read(), reads.subList(from, reads.size()), due);
+    }
+
+    /**
+     * The index of the first final read; the number of reads if there is none. Without marks, the
+     * last read of a counter or collection is final if it follows all acknowledged changes, or any
+     * insertion into a set.
+     */
+    int firstFinalRead(History history) {
+        if (history.circumstances().finalReadsNanos() != SimTime.NEVER || reads.isEmpty()) {
+            return firstIndex(reads, read -> history.isFinal(read.read()));
+        }
+        Operation last = reads.getLast().read();
+        boolean decides = !(type instanceof Register)
+                && !accesses.ofTransactions()
+                && (acknowledged().allMatch(operation -> operation.precedes(last))
+                        || acknowledged()
+                                .anyMatch(operation -> operation.command() instanceof Command.Insert
+                                        && operation.precedes(last)));
+        return reads.size() - (decides ? 1 : 0);
     }
 
     Stream<Operation> acknowledged() {

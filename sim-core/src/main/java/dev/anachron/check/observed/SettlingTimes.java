@@ -48,6 +48,8 @@ final class SettlingTimes {
             FaultType.SLOWNESS,
             FaultType.BYZANTINE);
 
+    private static final Dossier.Question<SettlingTimes> QUESTION = SettlingTimes::new;
+
     private final Dossier run;
     private final List<Interval> disturbedTimes;
     private final List<Interval> anyNodeDown;
@@ -59,7 +61,11 @@ final class SettlingTimes {
     /** By object, the calls of the reads that missed nothing, in order. */
     private final Map<String, List<Long>> freshReads = new LinkedHashMap<>();
 
-    SettlingTimes(Dossier run) {
+    static SettlingTimes of(Dossier run) {
+        return run.answer(QUESTION);
+    }
+
+    private SettlingTimes(Dossier run) {
         this.run = run;
         List<Interval> times = new ArrayList<>();
         run.timeline().faults().stream()

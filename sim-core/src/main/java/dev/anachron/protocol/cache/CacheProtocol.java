@@ -70,6 +70,11 @@ public final class CacheProtocol implements Protocol {
     }
 
     @Override
+    public boolean notesEveryCopy() {
+        return true;
+    }
+
+    @Override
     public List<KeptPromises> promises() {
         return List.of(KeptPromises.of("durability"));
     }

@@ -74,6 +74,11 @@ public final class GossipProtocol implements Protocol {
     }
 
     @Override
+    public boolean notesEveryCopy() {
+        return true;
+    }
+
+    @Override
     public List<KeptPromises> promises() {
         return List.of(KeptPromises.of("durability")
                 .when(Precondition.NO_RETRY)

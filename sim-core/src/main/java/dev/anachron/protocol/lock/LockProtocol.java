@@ -67,6 +67,11 @@ public final class LockProtocol implements Protocol {
     }
 
     @Override
+    public boolean usesConsensus() {
+        return false;
+    }
+
+    @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
     }

@@ -72,6 +72,11 @@ public final class MultiPrimaryProtocol implements Protocol {
     }
 
     @Override
+    public boolean notesEveryCopy() {
+        return true;
+    }
+
+    @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
     }

@@ -66,6 +66,11 @@ public final class PaxosProtocol implements Protocol {
     }
 
     @Override
+    public boolean notesEveryCopy() {
+        return true;
+    }
+
+    @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
     }

@@ -49,6 +49,11 @@ public final class PbftProtocol implements Protocol {
     }
 
     @Override
+    public boolean notesEveryCopy() {
+        return true;
+    }
+
+    @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
     }

@@ -255,6 +255,16 @@ public final class PrimaryBackupProtocol implements Protocol {
     }
 
     @Override
+    public boolean notesEveryCopy() {
+        return true;
+    }
+
+    @Override
+    public boolean usesConsensus() {
+        return false;
+    }
+
+    @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
     }

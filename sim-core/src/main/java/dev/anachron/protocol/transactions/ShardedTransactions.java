@@ -40,6 +40,11 @@ record ShardedTransactions(
     }
 
     @Override
+    public boolean notesEveryCopy() {
+        return true;
+    }
+
+    @Override
     public List<KeptPromises> promises() {
         return single.promises();
     }

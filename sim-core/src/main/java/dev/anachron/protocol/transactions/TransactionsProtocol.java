@@ -202,6 +202,11 @@ public final class TransactionsProtocol implements Protocol {
     }
 
     @Override
+    public boolean notesEveryCopy() {
+        return true;
+    }
+
+    @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
     }

@@ -33,7 +33,10 @@ class ObservedLossesTest {
             the successor lacks it   | c1 read x → nil [900,901] from n2                                                                     | 100 n1 crashed                   | invalid 1.0
             two nodes lead           | c1 read x → 1 [1800,1801] from n1; c2 read x → nil [1900,1901] from n2                                | 1 n2 crashed; 200 n2 restarted   | unknown NaN
             a replica lags           | c1 read x → nil [900,901] from n2                                                                     |                                  | unknown NaN
+            every node lacks it      | c1 read x → nil [1900,1901] from n2; c2 read x → nil [1990,1991] from n1                              |                                  | invalid 1.0
             facts show the copy      | c1 read x → nil [900,901] from n2                                                                     | 5 n1 apply 1@1 write x=1         | valid 0.0
+            a node shows a later one | c1 read x → nil [1900,1901] from n2; c1 write x=2 [1950,1951] from n1; c1 read x → 2 [3000,3001] from n1 |                               | untested NaN
+            an item is removed later | c1 insert y=1 [20,21] from n1; c1 read y → {} [1900,1901] from n2; c1 remove y=1 [1950,1951] from n1; c1 read y → {} [3000,3001] from n1 | | untested NaN
             facts deny the loss      | c1 read x → nil [900,901] from n1                                                                     | 5 n1 apply 1@1 write x=1         | invalid 1.0
             """)
     void readsDecideWhatIsLost(String what, String later, @Nullable String events, String answer) {

@@ -112,6 +112,7 @@ class LatencyAndStalenessTest {
                         List.of(),
                         new TreeSet<>(),
                         null,
+                        false,
                         new TreeMap<>(),
                         List.of(),
                         0,
