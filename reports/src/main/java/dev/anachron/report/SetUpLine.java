@@ -169,6 +169,14 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                 variant, values.stream().filter(differing::contains).toList(), differing);
     }
 
+    /** The default timeouts of this line that have grown. */
+    public SetUpLine grown() {
+        return new SetUpLine(
+                variant,
+                values.stream().filter(value -> value.rank() == Rank.GROWN).toList(),
+                differing);
+    }
+
     /** This line after the name of its variant, unless the line has that word itself. */
     public SetUpLine named(String name) {
         boolean namedAlready = values.stream()
@@ -185,13 +193,13 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
 
     /**
      * The line, shortened from its end until it fits. First go the timings that all variants share, then other shared
-     * values, then load and defaults. The main values, the way in which clients read, and stated values in which
-     * variants differ stay even if the line is then too long.
+     * values, then load and defaults. The main values, grown timeouts, the way in which clients read, and stated
+     * values in which variants differ stay even if the line is then too long.
      */
     public String text(Predicate<String> fits) {
         List<SetupValue> remaining = new ArrayList<>(values);
         Predicate<SetupValue> shared =
-                value -> value.rank().compareTo(Rank.MAIN) > 0 && !differing.contains(value);
+                value -> value.rank().compareTo(Rank.GROWN) > 0 && !differing.contains(value);
         List<Predicate<SetupValue>> dispensable = List.of(
                 shared.and(value -> value.topic() == Topic.TIMING),
                 shared,
@@ -264,6 +272,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         return switch (value.rank()) {
             case NAME -> value.value();
             case QUORUM -> value.key() + "=" + value.value();
+            case GROWN -> value.key() + " grown to " + value.value();
             default ->
                 value.value().equals("true")
                         ? value.key()

@@ -40,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ReportJson {
     /** The version of the format. Every change increases it, and needs a step in {@link ReportMigration}. */
-    static final int FORMAT = 8;
+    static final int FORMAT = 9;
 
     static final String FORMAT_KEY = "format";
     static final String REQUEST_KEY = "request";

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns the page of a {@code report.json} of an earlier format into one of format 8. */
+/** Turns the page of a {@code report.json} of an earlier format into one of format 9, which only adds the rank of grown timeouts. */
 final class ReportMigration {
     static final int OLDEST = 4;
 
@@ -54,6 +54,12 @@ final class ReportMigration {
         if (format < 7) {
             toFormat7(page);
         }
+        if (format < 8) {
+            toFormat8(page);
+        }
+    }
+
+    private static void toFormat8(ObjectNode page) {
         fill(page, JsonTree.of(NO_SETTINGS));
         // The label of an axis now names its band, and must be short.
         for (JsonNode axis : page.path("overview").findParents("label")) {

@@ -80,20 +80,20 @@ class ReportJsonTest {
                 .satisfies(again -> assertThat(bytes(files)).containsAllEntriesOf(again));
     }
 
-    /** Earlier formats may have every key of format 8. */
+    /** Earlier formats may have every key of format 9. */
     @ParameterizedTest
     @MethodSource("reports")
     void theMigrationKeepsAWholePage(Report report) throws Exception {
         PageView page = PageView.of(report);
         String text = PageDataWriter.content(page, "").text();
-        assertThat(text).startsWith("{\"format\":8,");
-        for (String format : List.of("4", "5", "6", "7")) {
-            assertThat(read(text.replaceFirst("8", format), of(page))).isEqualTo(page);
+        assertThat(text).startsWith("{\"format\":9,");
+        for (String format : List.of("4", "5", "6", "7", "8")) {
+            assertThat(read(text.replaceFirst("9", format), of(page))).isEqualTo(page);
         }
     }
 
     @Test
-    void format8GetsNoDefaults() {
+    void todaysFormatGetsNoDefaults() {
         PageView page = PageView.of(Example.report("base"));
         String text = PageDataWriter.content(page, "").text().replace(",\"origin\":\"FILE\"", "");
         assertThatThrownBy(() -> read(text, of(page))).hasMessageContaining("is damaged");
@@ -145,8 +145,8 @@ class ReportJsonTest {
                 "nothing               |                             | report.json: is not of format 4",
                 "another format        | {'format':1,'page':{}}      | report.json: is not of format 4",
                 "no page               | {'format':4}                | report.json: is not of format 4",
-                "an empty page         | {'format':8,'page':{}}      | report.json:1:21: is damaged",
-                "something else        | {'format':8,'page':{'a':1}} | report.json:1:26: is damaged",
+                "an empty page         | {'format':9,'page':{}}      | report.json:1:21: is damaged",
+                "something else        | {'format':9,'page':{'a':1}} | report.json:1:26: is damaged",
                 "empty in format 4     | {'format':4,'page':{}}      | report.json: is damaged",
                 "no JSON               | <html>                      | report.json:1:1: is damaged",
                 "cut short             | {'format':4,'page':{'       | report.json:1:22: is damaged",

@@ -21,7 +21,7 @@ class ReportLayoutTest {
         assertThat(ReportJson.FORMAT + ": " + String.join(" ", layout).hashCode())
                 .as(
                         "A stored key or constant has changed. Raise the format, and migrate older ones.")
-                .isEqualTo("8: -1806332213");
+                .isEqualTo("9: -1367519904");
     }
 
     private static void collect(Type type, SortedSet<String> layout) {

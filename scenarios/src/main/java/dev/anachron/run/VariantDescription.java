@@ -32,7 +32,12 @@ public final class VariantDescription {
                 && all.stream()
                         .takeWhile(other -> !other.name().equals(variant.name()))
                         .noneMatch(earlier -> traits(earlier, all, fits).equals(traits));
-        return ControlCharacters.escaped(distinct ? traits : String.join("; ", variant.changes()));
+        return ControlCharacters.escaped(
+                distinct
+                        ? traits
+                        : FaultLine.joined(
+                                String.join("; ", variant.changes()),
+                                SetUpLine.inLegend(variant, all).grown().text()));
     }
 
     private static String traits(Variant variant, List<Variant> all, Predicate<String> fits) {
@@ -40,11 +45,10 @@ public final class VariantDescription {
                 SetUpLine.inLegend(variant, all).text(fits), FaultLine.inLegend(variant, all));
     }
 
-    /** The settings that set a variant apart; empty if its list of changes to the first variant already names them. */
+    /** The settings that set a variant apart; only the grown timeouts if its list of changes to the first variant names the rest. */
     public static String besidesChanges(Variant variant, List<Variant> all) {
         boolean said = !variant.changes().isEmpty() && all.getFirst().changes().isEmpty();
-        return said
-                ? ""
-                : ControlCharacters.escaped(SetUpLine.inLegend(variant, all).text());
+        SetUpLine line = SetUpLine.inLegend(variant, all);
+        return ControlCharacters.escaped((said ? line.grown() : line).text());
     }
 }

@@ -2,8 +2,10 @@ package dev.anachron.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.cli.Ran;
 import dev.anachron.load.stored.StoredScenario;
+import dev.anachron.network.Topology;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Settings;
 import java.nio.file.Files;
@@ -54,6 +56,9 @@ class AsMeantTest {
             protocol: primary-backup, nodes: 1 | latency: { empirical: { file: pings.csv, unit: ms, column: rtt, round-trips: true } }  | routing: nearest | expect: { latency.read.p50: "< 81ms" }
             protocol: primary-backup, nodes: 1 | latency: { empirical: { file: pings.csv, unit: ms, column: rtt, round-trips: false } } | routing: nearest | expect: { latency.read.p50: "> 159ms" }
             protocol: raft, nodes: 1, disk: { write: { empirical: { file: pings.csv, unit: us, column: rtt } } } | latency: 1ms | routing: nearest | expect: { requests.timed-out: "= 0" }
+            protocol: raft, nodes: 2           | regions: { us: [n1], eu: [n2] }, remote: 40ms, clients: 5ms | routing: nearest | expect: { requests.timed-out: "= 0" }
+            protocol: quorum, nodes: 2         | regions: { us: [n1], eu: [n2] }, remote: 40ms, links: { c-n1: 5ms } | sees: n1 | expect: { requests.timed-out: "= 0" }
+            protocol: quorum, nodes: 3         | regions: { us: [n1, c], eu: [n2] }, remote: 40ms, links: { n3-n1: 9ms, n3-n2: 9ms } | sees: n1 | expect: { requests.timed-out: "= 0" }
             system: redis, nodes: 4, settings: { watchers: 3 } | latency: 1ms | routing: nearest | expect: { requests.timed-out: "= 0" }
             """)
     void itRunsAsMeant(String cluster, String network, String client, String rest)
@@ -66,6 +71,10 @@ class AsMeantTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             protocol: raft, nodes: 3 | regions: { us: [n1, c], eu: [n2] }, between: { us-eu: 40ms } | seed: 1 | 3 | n3 is in no region
             protocol: raft, nodes: 3 | regions: { us: [n1], eu: [n2, n3] }, remote: 40ms | seed: 1 | 3 | c is in no region
+            protocol: raft, nodes: 3 | regions: { us: [n1, c], eu: [n2] }, between: { us-eu: 40ms }, links: { n3-n2: 30ms } | seed: 1 | 3 | n3 is in no region, so a message from n1 to n3 would take only 1 ms
+            protocol: raft, nodes: 3 | regions: { us: [n1, c], eu: [n2] }, between: { us-eu: 40ms }, links: { n3-n2: 30ms, n3-n1: 30ms } | seed: 1 | 3 | from c to n3
+            protocol: raft, nodes: 3 | regions: { us: [n1], eu: [n2, n3] }, remote: 40ms, links: { c-n1: 5ms } | seed: 1 | 3 | from c to n2
+            protocol: raft, nodes: 2 | regions: { us: [n1], eu: [n2] }, remote: 40ms, links: { c-n1: 5ms, c->n2: 5ms } | seed: 1 | 3 | from n2 to c
             protocol: raft, nodes: 3 | latency: 1ms | faults: [{ at: 1s, for: 4s, every: 1s, crash: [n2, n3] }] | 5 | expected no 'every'
             system: redis, nodes: 4  | latency: 1ms | seed: 1 | 2 | expected 5 for one replica
             system: redis, nodes: 8, shards: 2 | latency: 1ms | seed: 1 | 2 | expected 5 for one replica
@@ -99,8 +108,8 @@ class AsMeantTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             nodes: 4                            | regions: { eu: [n1, n2, n3, c], au: [n4] }, between: { eu-au: 150ms }         | 450 | 1800
-            nodes: 4, settings: { learners: 1 } | regions: { eu: [n1, n2, n3, c], au: [n4] }, between: { eu-au: 150ms }         | 150 | 1800
-            nodes: 6, shards: 2                 | regions: { eu: [n1, n2, n3, c], au: [n4, n5, n6] }, between: { eu-au: 150ms } | 150 | 1800
+            nodes: 4, settings: { learners: 1 } | regions: { eu: [n1, n2, n3, c], au: [n4] }, between: { eu-au: 150ms }         | 150 | 1000
+            nodes: 6, shards: 2                 | regions: { eu: [n1, n2, n3, c], au: [n4, n5, n6] }, between: { eu-au: 150ms } | 150 | 1000
             nodes: 6, shards: 2                 | regions: { eu: [n1, n2, n4, c], au: [n3, n5, n6] }, between: { eu-au: 150ms } | 450 | 1800
             nodes: 3                            | types: { InstallSnapshot: 2s }                                    | 150 | 1000
             nodes: 3                            | types: { AppendEntries: 150ms }                                   | 450 | 1800
@@ -135,7 +144,7 @@ class AsMeantTest {
     }
 
     @Test
-    void aStoredScenarioKeepsItsLevelsAndTimeouts() throws Exception {
+    void aStoredScenarioKeepsItsLevelsButGetsTodaysTimeouts() throws Exception {
         Source today = StoredScenario.of(
                 new Source(
                         "s.yaml",
@@ -151,20 +160,20 @@ class AsMeantTest {
                 """)),
                 3);
         List<Setup> setups = setups(new Source("s.yaml", today.text()));
-        Settings.Range usual = new Settings.Range(150_000_000, 300_000_000);
-        assertThat(setups.get(0).cluster().settings().range("election-timeout")).isEqualTo(usual);
-        assertThat(setups.get(1).cluster().settings().range("timeout")).isEqualTo(usual);
+        Settings.Range grown = new Settings.Range(900_000_000, 1_800_000_000);
+        assertThat(setups.get(0).cluster().settings().range("election-timeout")).isEqualTo(grown);
+        assertThat(setups.get(1).cluster().settings().range("timeout")).isEqualTo(grown);
+        assertThat(setups.get(0).clients().get(0).settings().timeoutNanos())
+                .isEqualTo(3_600_000_000L);
         assertThat(setups)
                 .map(setup -> setup.clients().get(0).settings())
                 .hasSize(4)
-                .allSatisfy(client -> {
-                    assertThat(client.timeoutNanos()).isEqualTo(1_000_000_000);
-                    assertThat(client.levels().writes().text()).isEqualTo("strong");
-                });
+                .allSatisfy(
+                        client -> assertThat(client.levels().writes().text()).isEqualTo("strong"));
     }
 
     @Test
-    void aStoredSweepKeepsThemForEachValue() {
+    void aStoredSweepKeepsItsLevelsForEachValue() {
         Source today = StoredScenario.of(
                 new Source(
                         "s.yaml",
@@ -174,7 +183,30 @@ class AsMeantTest {
                                 "routing: nearest",
                                 "sweep: { vary: { network.latency: [1ms, 300ms], clients.c.consistency: [one, all] } }")),
                 3);
-        assertThat(today.text()).contains("timeout: 1s", "{ reads: one }", "{ reads: all }");
+        assertThat(today.text())
+                .contains("{ reads: one }", "{ reads: all }")
+                .doesNotContain("timeout");
+    }
+
+    @Test
+    void aStoredScenarioKeepsTheLatenciesThatItLeftOut() throws Exception {
+        Source today = StoredScenario.of(
+                new Source(
+                        "s.yaml",
+                        SCENARIO.formatted(
+                                "protocol: raft, nodes: 3",
+                                "latency: 2ms, regions: { us: [n1, c], eu: [n2] }, between: { us-eu: 40ms }, links: { n3-n2: 30ms, n3-n1: { loss: 1% } }",
+                                "routing: nearest",
+                                """
+                variants:
+                  slower: { network.latency: 5ms }
+                  placed: { network.regions.eu: [n2, n3] }
+                """)),
+                4);
+        Topology.Link link = new Topology.Link(new NodeId("n1"), new NodeId("n3"));
+        assertThat(setups(new Source("s.yaml", today.text())))
+                .map(setup -> setup.network().topology().latency(link).typicalNanos() / 1_000_000)
+                .containsExactly(2L, 5L, 40L);
     }
 
     private static List<Setup> setups(Source source) throws InvalidScenarioException {

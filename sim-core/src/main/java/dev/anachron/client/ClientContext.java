@@ -16,8 +16,8 @@ import java.util.function.Predicate;
  * @param random the client's own random stream
  * @param clock the client's own clock
  * @param log records its operations
- * @param number its number among the clients, from 0
- * @param clients the number of clients; process numbers increase by this, as in Jepsen
+ * @param number its number among the clients that send requests, from 0
+ * @param clients the number of these clients; process numbers increase by this, as in Jepsen
  * @param shards the nodes that keep each object
  * @param reach the nodes of each shard that it can reach
  * @param services how clients use each shard

@@ -4,14 +4,9 @@ import static java.util.Collections.emptyMap;
 
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The latency and the order of links.
@@ -59,50 +54,6 @@ public record Topology(
 
     public Latency latency(Link link) {
         return links.getOrDefault(link, standard);
-    }
-
-    /**
-     * The typical round trip of the slowest of some links, with their slowest type of message. The standard latency always counts.
-     *
-     * @param ignored the types of messages that do not count
-     */
-    public long roundTripNanos(Predicate<Link> among, Set<String> ignored) {
-        Map<String, Long> typicalCache = new TreeMap<>();
-        long oneWay = slowestNanos(standard, types, ignored, typicalCache);
-        long longest = SimTime.plus(oneWay, oneWay);
-        for (Link link : specialLinks()) {
-            if (among.test(link)) {
-                longest = Math.max(longest, roundTripNanos(link, ignored, typicalCache));
-            }
-        }
-        return longest;
-    }
-
-    /** The links with latencies of their own. */
-    private List<Link> specialLinks() {
-        return Stream.concat(links.keySet().stream(), linkTypes.keySet().stream())
-                .toList();
-    }
-
-    private long roundTripNanos(Link link, Set<String> ignored, Map<String, Long> typicalCache) {
-        Link back = link.reversed();
-        return SimTime.plus(
-                slowestNanos(latency(link), types(link), ignored, typicalCache),
-                slowestNanos(latency(back), types(back), ignored, typicalCache));
-    }
-
-    private static long slowestNanos(
-            Latency usual,
-            Map<String, Latency> types,
-            Set<String> ignored,
-            Map<String, Long> typicalCache) {
-        long nanos = typicalCache.computeIfAbsent(usual.text(), text -> usual.typicalNanos());
-        for (Map.Entry<String, Latency> type : types.entrySet()) {
-            Latency own = ignored.contains(type.getKey()) ? usual : type.getValue();
-            nanos = Math.max(
-                    nanos, typicalCache.computeIfAbsent(own.text(), text -> own.typicalNanos()));
-        }
-        return nanos;
     }
 
     /** The latencies of message types on this link that differ from that of the link. */

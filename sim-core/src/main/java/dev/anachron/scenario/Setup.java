@@ -11,7 +11,10 @@ import dev.anachron.base.Shards.Shard;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.fault.Fault;
+import dev.anachron.fault.Filter;
 import dev.anachron.fault.Trigger;
+import dev.anachron.fault.link.Delay;
+import dev.anachron.fault.link.LinkFault;
 import dev.anachron.network.Topology;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
@@ -383,6 +386,12 @@ public record Setup(
         return kinds;
     }
 
+    /** Whether a client has a workload or a step of the script. An idle one must not change what the others do. */
+    public boolean works(ClientPlan client) {
+        return client.workload != null
+                || script.stream().anyMatch(step -> step.client().equals(client.settings.id()));
+    }
+
     /** Whether a workload or the script sends requests to logs. */
     public boolean usesLogs() {
         return commands().contains(LogRequest.class)
@@ -506,6 +515,23 @@ public record Setup(
         /** Whether the beginning or the end of the fault depends on the run. */
         public boolean isTriggered() {
             return when != null || until != null;
+        }
+
+        /**
+         * Whether the fault is a delay that lasts the whole run. That describes the network, and is
+         * not an event in it. The loader removes the end of such a delay, so that the answer is the
+         * same for a run that is {@linkplain Setup#lasting cut short}.
+         */
+        public boolean isLastingDelay() {
+            return delaysAllOf(SimTime.NEVER);
+        }
+
+        /** Whether the fault is a delay throughout a run of this duration. */
+        public boolean delaysAllOf(long durationNanos) {
+            return fault instanceof LinkFault(Filter _, Delay _)
+                    && atNanos == 0
+                    && forNanos >= durationNanos
+                    && !isTriggered();
         }
 
         /** A fault that strikes once. */

@@ -29,6 +29,8 @@ public record SetupValue(Rank rank, String party, String key, String value, Topi
         QUORUM,
         /** The main setting of a protocol: always. */
         MAIN,
+        /** A default timeout that has grown with the distances: always. */
+        GROWN,
         /** The file states it about the store, its disks, clocks and regions, or the clients' reads. */
         STATED,
         /** The file states it about the load or the network: only if variants differ in it. */

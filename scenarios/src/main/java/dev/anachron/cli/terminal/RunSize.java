@@ -1,11 +1,14 @@
 package dev.anachron.cli.terminal;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
+import dev.anachron.scenario.Distances;
 import dev.anachron.scenario.Setup;
 
+import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** Estimates the size of runs before they begin. It refuses none, since busy clients skip requests. */
 public final class RunSize {
@@ -16,8 +19,13 @@ public final class RunSize {
 
     /** The requests of all clients. One that waits for answers is taken to wait for the longest round trip. */
     public static double requests(Setup setup) {
+        List<NodeId> nodes = setup.cluster().nodes();
+        List<NodeId> parties = Stream.concat(
+                        nodes.stream(),
+                        setup.clients().stream().map(plan -> plan.settings().id()))
+                .toList();
         double tripNanos =
-                Math.max(1, setup.network().topology().roundTripNanos(link -> true, Set.of()));
+                Math.max(1, new Distances(setup, _ -> true).farthestNanos(parties, nodes));
         double requests = setup.script().size();
         for (Setup.ClientPlan plan : setup.clients()) {
             ClientSettings client = plan.settings();

@@ -42,6 +42,7 @@ import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -103,10 +104,8 @@ public final class SetupReader {
                 : MessageTypes.of(cluster.protocol(), problems);
         Links network =
                 networkReader.read(types, cluster != null && cluster.protocol().reliesOnOrder());
-        DefaultTimeouts timeouts =
-                cluster == null ? null : new DefaultTimeouts(cluster, network.topology());
-        List<ClientPlan> clients =
-                clientsReader.read(parties, catalogues.workloads(), cluster, timeouts);
+        List<ClientPlan> clients = clientsReader.read(
+                parties, catalogues.workloads(), cluster, Map.of(), top.find("script"));
         List<ScriptStep> script = new ScriptReader(problems, parties, moments, cluster, captions)
                 .read(top.find("script"), clients);
         List<String> versions =
@@ -127,14 +126,39 @@ public final class SetupReader {
                         .anyMatch(protocol ->
                                 protocol.getClass() == cluster.protocol().getClass());
         Measuring measuring = MeasureReader.read(top, parties, duration, builtIn);
-        if (timeouts == null) {
+        if (cluster == null) {
             return null;
         }
-        Cluster fitted = timeouts.fitted(tree.section("cluster"));
         Setup setup = new Setup(
-                duration, fitted, network, clients, script, faults, finalReads, measuring);
+                duration, cluster, network, clients, script, faults, finalReads, measuring);
         usesLogs = setup.usesLogs();
-        return setup;
+        if (!problems.isEmpty()) { // distances and quorums mean nothing in an invalid scenario
+            return setup;
+        }
+        networkReader.refuseUnplaced(tree.section("network"), setup);
+        DefaultTimeouts timeouts = new DefaultTimeouts(setup);
+        Map<String, Long> grown = timeouts.ofClients(parties);
+        return new Setup(
+                duration,
+                timeouts.fitted(tree.section("cluster")),
+                network,
+                grown.isEmpty()
+                        ? clients
+                        : clientsAgain(cluster, grown, top, parties, new Problems()),
+                script,
+                faults,
+                finalReads,
+                measuring);
+    }
+
+    private List<ClientPlan> clientsAgain(
+            Cluster cluster,
+            Map<String, Long> timeouts,
+            Fields top,
+            Parties parties,
+            Problems found) {
+        return new ClientsReader(top.find("clients"), parties.nodes(), found)
+                .read(parties, catalogues.workloads(), cluster, timeouts, top.find("script"));
     }
 
     /** Whether a checker judges single operations and transactions alike. */
@@ -150,8 +174,7 @@ public final class SetupReader {
     private void checkOperations(
             String version, Cluster cluster, Fields top, Parties parties, Moments moments) {
         Problems found = new Problems();
-        List<ClientPlan> clients = new ClientsReader(top.find("clients"), parties.nodes(), found)
-                .read(parties, catalogues.workloads(), cluster, null);
+        List<ClientPlan> clients = clientsAgain(cluster, Map.of(), top, parties, found);
         new ScriptReader(found, parties, moments, cluster, new CaptionsReader())
                 .read(top.find("script"), clients);
         for (Problem problem : found.all()) {

@@ -1,32 +1,38 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.load.section.AwaitedNodes.Use;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.network.Topology;
-import dev.anachron.protocol.gossip.GossipProtocol;
-import dev.anachron.protocol.multiprimary.MultiPrimaryProtocol;
 import dev.anachron.protocol.paxos.PaxosProtocol;
 import dev.anachron.protocol.pbft.PbftProtocol;
-import dev.anachron.protocol.quorum.QuorumProtocol;
-import dev.anachron.protocol.raft.RaftProtocol;
+import dev.anachron.scenario.Distances;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.Version;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Lengthens the default timeouts of nodes and clients to fit the scenario's round trips. The defaults suit one data centre, and would make
- * a distant node count as failed. Timeouts that the scenario sets stay as they are.
+ * Lengthens the default timeouts of nodes and clients to fit the {@link AwaitedNodes}. The defaults
+ * suit one data centre, and would make a distant node count as failed. Timeouts that the scenario
+ * sets stay as they are.
  */
 public final class DefaultTimeouts {
     /** The timeout of a client that is near its nodes. */
@@ -42,6 +48,7 @@ public final class DefaultTimeouts {
             "fetch-timeout",
             "lock-timeout",
             "peer-timeout",
+            REPLICA_TIMEOUT,
             "request-timeout",
             "round",
             "sync-limit",
@@ -58,24 +65,28 @@ public final class DefaultTimeouts {
             "Leaf",
             "Tree");
 
+    private final Setup setup;
     private final Cluster cluster;
-    private final Topology topology;
-    private final long amongNodesNanos;
+    private final Distances distances;
+    private final Set<Class<? extends Command>> commands;
 
-    public DefaultTimeouts(Cluster cluster, Topology topology) {
-        this.cluster = cluster;
-        this.topology = topology;
-        this.amongNodesNanos = amongNanos(cluster.nodes());
+    public DefaultTimeouts(Setup setup) {
+        this.setup = setup;
+        this.cluster = setup.cluster();
+        this.distances = new Distances(setup, type -> !BACKGROUND_MESSAGES.contains(type));
+        this.commands = setup.commands();
     }
 
     /** The timeouts that differ from their defaults, because they were lengthened or the scenario sets them. */
     public static List<Setting> changed(Cluster cluster) {
         return cluster.protocol().settings().stream()
                 .filter(setting -> isScalable(setting)
-                        && !new SettingsReader(List.of(setting), 1)
-                                .read(Fields.none(new Problems()))
-                                .agree(cluster.settings(), setting.name()))
+                        && !usual(setting).agree(cluster.settings(), setting.name()))
                 .toList();
+    }
+
+    private static Settings usual(Setting setting) {
+        return new SettingsReader(List.of(setting), 1).read(Fields.none(new Problems()));
     }
 
     private static boolean isScalable(Setting setting) {
@@ -98,34 +109,81 @@ public final class DefaultTimeouts {
                 + Quantities.durationText(range.highNanos());
     }
 
+    /** The longest round trip between two nodes. */
     long amongNodesNanos() {
-        return amongNodesNanos;
+        return distances.farthestNanos(cluster.nodes(), cluster.nodes());
     }
 
-    /** The longest round trip among these nodes; 0 for a single node. */
-    private long amongNanos(List<NodeId> nodes) {
-        return nodes.size() < 2 ? 0 : tripNanos(nodes, nodes);
+    /** Whether the default of this setting is too short for the set-up. */
+    boolean grows(Setting setting) {
+        if (!isScalable(setting)) {
+            return false;
+        }
+        Settings usual = usual(setting);
+        return !fitted(setting, usual, cluster).agree(usual, setting.name());
     }
 
-    /** The longest round trip that a timeout may wait for; 0 if messages never arrive. */
-    private long tripNanos(List<NodeId> from, List<NodeId> to) {
-        long nanos = topology.roundTripNanos(between(from, to), BACKGROUND_MESSAGES);
-        return nanos == SimTime.NEVER ? 0 : nanos;
+    /** The default timeouts that are longer than {@link #CLIENT_NANOS}, by the name of the client or its group. */
+    public Map<String, Long> ofClients(Parties parties) {
+        Map<String, String> groups = new TreeMap<>();
+        parties.groups()
+                .forEach((group, members) -> members.forEach(member -> groups.put(member, group)));
+        Map<String, List<ClientPlan>> plans = new TreeMap<>();
+        for (ClientPlan plan : setup.clients()) {
+            String name = plan.settings().id().name();
+            plans.computeIfAbsent(groups.getOrDefault(name, name), _ -> new ArrayList<>())
+                    .add(plan);
+        }
+        Map<List<Use>, Long> stepNanos = new LinkedHashMap<>();
+        Map<String, Long> longer = new TreeMap<>();
+        plans.forEach((name, group) -> {
+            long nanos = ofGroup(group, stepNanos.computeIfAbsent(uses(group), this::stepNanos));
+            if (nanos > CLIENT_NANOS) {
+                longer.put(name, nanos);
+            }
+        });
+        return longer;
     }
 
-    private static Predicate<Topology.Link> between(List<NodeId> from, List<NodeId> to) {
-        Set<NodeId> senders = Set.copyOf(from);
-        Set<NodeId> receivers = Set.copyOf(to);
-        return link -> senders.contains(link.from()) && receivers.contains(link.to());
+    /** A request may be redirected once, and its node may then need several steps with the others. A third round trip leaves room for the spread. */
+    private long ofGroup(List<ClientPlan> group, long stepNanos) {
+        Map<List<NodeId>, List<NodeId>> bySeenNodes = new LinkedHashMap<>();
+        group.forEach(plan -> bySeenNodes
+                .computeIfAbsent(plan.settings().sees(), _ -> new ArrayList<>())
+                .add(plan.settings().id()));
+        double tripNanos = bySeenNodes.entrySet().stream()
+                .mapToLong(seen -> distances.farthestNanos(seen.getValue(), seen.getKey()))
+                .reduce(0, Math::max);
+        double steps = cluster.transactions() ? 8 : 4;
+        double nanos = 2 * tripNanos + Math.max(tripNanos, steps * stepNanos);
+        return atLeast(CLIENT_NANOS, inWholeMillis(nanos));
     }
 
-    /** The default timeout of these clients. A request may be redirected once, and its node may then need several rounds with the others. */
-    long ofClients(List<NodeId> group, List<NodeId> asked) {
-        boolean answersAlone = cluster.protocol() instanceof GossipProtocol
-                || cluster.protocol() instanceof MultiPrimaryProtocol;
-        int rounds = cluster.transactions() ? 8 : answersAlone ? 0 : 4;
-        return atLeast(
-                CLIENT_NANOS, 2.0 * tripNanos(group, asked) + (double) rounds * amongNodesNanos);
+    /** The longest step of a request in any version of the nodes. */
+    private long stepNanos(List<Use> uses) {
+        return Stream.concat(
+                        Stream.of(cluster), cluster.versions().values().stream().map(cluster::as))
+                .mapToLong(version -> awaited(version).requestNanos(uses))
+                .reduce(0, Math::max);
+    }
+
+    private List<Use> uses(List<ClientPlan> clients) {
+        Set<NodeId> ids =
+                clients.stream().map(plan -> plan.settings().id()).collect(Collectors.toSet());
+        Stream<Use> usual = clients.stream()
+                .filter(setup::works)
+                .map(plan -> plan.settings().levels())
+                .flatMap(levels ->
+                        Stream.of(new Use(levels.reads(), true), new Use(levels.writes(), false)));
+        Stream<Use> scripted = setup.script().stream()
+                .filter(step -> ids.contains(step.client()))
+                .flatMap(step -> Stream.ofNullable(step.level())
+                        .map(level -> new Use(level, step.command().readsOnly())));
+        return Stream.concat(usual, scripted).distinct().toList();
+    }
+
+    private AwaitedNodes awaited(Cluster version) {
+        return new AwaitedNodes(version, distances, commands);
     }
 
     /** The cluster with longer timeouts, except those that its section or its system's profile sets. */
@@ -151,57 +209,63 @@ public final class DefaultTimeouts {
     private Settings fitted(Cluster version, Predicate<String> isSet) {
         Settings settings = version.settings();
         for (Setting setting : version.protocol().settings()) {
-            String name = setting.name();
-            if (isScalable(setting) && !isSet.test(name)) {
-                double millis = neededNanos(version, name) / SimTime.MILLI;
-                settings = settings.with(
-                        name, fitted(setting, settings, Math.ceil(millis) * SimTime.MILLI));
+            if (isScalable(setting) && !isSet.test(setting.name())) {
+                settings = fitted(setting, settings, version);
             }
-        }
-        if (version.protocol() instanceof QuorumProtocol && !isSet.test(REPLICA_TIMEOUT)) {
-            long answerNanos = SimTime.plus(
-                    topology.roundTripNanos(between(cluster.nodes(), cluster.nodes()), Set.of()),
-                    cluster.work().diskWrite().typicalNanos());
-            settings = settings.with(
-                    REPLICA_TIMEOUT,
-                    atLeast(settings.duration(REPLICA_TIMEOUT), 2.0 * answerNanos));
         }
         return settings;
     }
 
+    private Settings fitted(Setting setting, Settings settings, Cluster version) {
+        double nanos = inWholeMillis(neededNanos(version, setting.name()));
+        return settings.with(setting.name(), lengthened(setting, settings, nanos));
+    }
+
+    /** The legend shows these values, so they are rounded up. */
+    private static double inWholeMillis(double nanos) {
+        return Math.ceil(nanos / SimTime.MILLI) * SimTime.MILLI;
+    }
+
     /** The least length of a timeout. A commit and the three phases of PBFT take several round trips; others cover one, with room for its spread. */
     private double neededNanos(Cluster version, String name) {
+        AwaitedNodes awaited = awaited(version);
         return switch (name) {
-            case "lock-timeout" -> 4.0 * amongNodesNanos;
+            case "election-timeout", "failover-after", "sync-limit" ->
+                1.5 * awaited.electionNanos();
+            case "timeout" ->
+                switch (version.protocol()) {
+                    case PbftProtocol _ -> 2.5 * awaited.electionNanos();
+                    case PaxosProtocol _ -> 1.5 * awaited.electionNanos();
+                    default -> 1.5 * requestNanos(awaited);
+                };
             case "back-off" ->
                 version.protocol() instanceof PaxosProtocol ? backOffNanos(version) : 0;
-            default ->
-                (version.protocol() instanceof PbftProtocol ? 2.5 : 1.5)
-                        * amongVotersNanos(version);
+            case "lock-timeout" -> 4.0 * requestNanos(awaited);
+            case REPLICA_TIMEOUT ->
+                2.0
+                        * SimTime.plus(
+                                requestNanos(awaited),
+                                cluster.work().diskWrite().typicalNanos());
+            default -> 1.5 * requestNanos(awaited);
         };
+    }
+
+    /** Even if no request waits for it, a majority must be in time, or else a healthy cluster would keep hints. */
+    private long requestNanos(AwaitedNodes awaited) {
+        return awaited.requestNanos(
+                Stream.concat(uses(setup.clients()).stream(), Stream.of(Use.MAJORITY))
+                        .toList());
     }
 
     /** A back-off that is shorter than a round trip grows to two ballots, so that a rival can finish one. */
     private double backOffNanos(Cluster paxos) {
-        long nanos = amongVotersNanos(paxos);
+        long nanos = awaited(paxos).electionNanos();
         boolean hasRivals = paxos.settings().choice("proposers").equals("all");
         return hasRivals && paxos.settings().duration("back-off") < nanos ? 4.0 * nanos : 0;
     }
 
-    /** The longest round trip among the voters of any one shard; no election waits for a learner. */
-    private long amongVotersNanos(Cluster version) {
-        long learners = version.protocol() instanceof RaftProtocol
-                ? version.settings().number("learners", 0)
-                : 0;
-        return version.shards().all().stream()
-                .map(shard -> shard.nodes()
-                        .subList(0, (int) Math.max(0, shard.nodes().size() - learners)))
-                .mapToLong(this::amongNanos)
-                .reduce(0, Math::max);
-    }
-
     /** Both ends of a range grow by the same factor, since its width ends split votes. A timeout of 0 stays switched off. */
-    private static Object fitted(Setting setting, Settings settings, double neededNanos) {
+    private static Object lengthened(Setting setting, Settings settings, double neededNanos) {
         if (setting.kind() == Setting.Kind.DURATION) {
             long nanos = settings.duration(setting.name());
             return nanos == 0 ? 0 : atLeast(nanos, neededNanos);

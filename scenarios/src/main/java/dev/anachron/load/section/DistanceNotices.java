@@ -24,8 +24,7 @@ public final class DistanceNotices {
     /** @param written a valid variant */
     public static void find(Mapping written, Setup setup, Problems problems) {
         Setup.Cluster cluster = setup.cluster();
-        long amongNodes =
-                new DefaultTimeouts(cluster, setup.network().topology()).amongNodesNanos();
+        long amongNodes = new DefaultTimeouts(setup).amongNodesNanos();
         Mapping given = written.section("cluster");
         noticeSmallMessages(given, setup, amongNodes, problems);
         noticeFixedTimeout(given, written.value("expect") != null, cluster, problems);

@@ -292,10 +292,13 @@ public final class FaultsReader {
         List<Fields.Word> omitted = Fields.words(fields.find(OMITTED), problems);
         omitted.forEach(word -> problems.checkName(word.place(), "fault", word.text(), names));
         boolean omitsSameKind = omitted.stream().anyMatch(word -> word.text().equals(kind.name()));
-        return fault == null
-                ? null
-                : new PlannedFault(at, length, every, fault, when, until)
-                        .after(omitted.size(), omitsSameKind);
+        if (fault == null) {
+            return null;
+        }
+        boolean lasting = new PlannedFault(at, length, every, fault, when, until)
+                .delaysAllOf(moments.durationNanos());
+        return new PlannedFault(at, lasting ? SimTime.NEVER : length, every, fault, when, until)
+                .after(omitted.size(), omitsSameKind);
     }
 
     /** Whether the next strike of a fault is likely to have other targets. */

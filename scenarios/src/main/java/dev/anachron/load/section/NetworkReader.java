@@ -1,6 +1,7 @@
 package dev.anachron.load.section;
 
 import dev.anachron.base.Latency;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.load.measured.RoundTrips;
@@ -13,16 +14,17 @@ import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.network.Topology;
+import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.Links;
 import dev.anachron.scenario.Setup.Quality;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Declares and reads {@code network:}: the latency and loss of all links, and the exceptions by region, client, type of message and single link. */
@@ -125,9 +127,6 @@ public final class NetworkReader {
         Topology topology = regions.remote(
                 fields.find("remote"),
                 new Topology(standard, single.latencies, fifo, single.standardTypes, single.types));
-        if (problems.isEmpty()) { // an earlier mistake may be the cause
-            refuseUnplaced(topology);
-        }
         return new Links(
                 topology,
                 loss,
@@ -135,27 +134,26 @@ public final class NetworkReader {
                 fields.read(RETRANSMIT, Quantities::duration, 0L));
     }
 
-    /** A party that has no region and no link of its own would be close to every region at once. */
-    private void refuseUnplaced(Topology topology) {
-        if (regions().isEmpty() || (!fields.has("between") && !fields.has("remote"))) {
+    /** Refuses a party without a region that lacks a latency to one that it talks to, since it would be close to every region at once. */
+    public void refuseUnplaced(Tree.Mapping network, Setup setup) {
+        List<Topology.Link> missing = MissingLatencies.of(network, setup);
+        if (missing.isEmpty()) {
             return;
         }
-        Set<String> placed = new HashSet<>();
-        regions().values().forEach(placed::addAll);
-        Set<String> clients = Set.copyOf(parties.clients());
-        topology.links().keySet().stream()
-                .filter(link -> !clients.contains(link.to().name()))
-                .forEach(link -> placed.add(link.from().name()));
-        List<String> rest =
-                parties.all().stream().filter(party -> !placed.contains(party)).toList();
-        if (!rest.isEmpty()) {
-            fields.refuse(
-                    "regions",
-                    FaultWords.parties(Parties.ids(rest)) + (rest.size() == 1 ? " is" : " are")
-                            + " in no region, and so would be "
-                            + SimTime.length(topology.standard().typicalNanos())
-                            + " from every region; expected each node and client in the list of one region");
-        }
+        Set<NodeId> placed = MissingLatencies.placed(setup);
+        List<NodeId> unplaced = missing.stream()
+                .flatMap(link -> Stream.of(link.from(), link.to()))
+                .filter(party -> !placed.contains(party))
+                .distinct()
+                .toList();
+        Topology.Link first = missing.getFirst();
+        fields.refuse(
+                "regions",
+                FaultWords.parties(unplaced) + (unplaced.size() == 1 ? " is" : " are")
+                        + " in no region, so a message from " + first.from() + " to " + first.to()
+                        + " would take only "
+                        + SimTime.length(setup.network().topology().standard().typicalNanos())
+                        + "; expected a region for each node and client, or 'links' to all that it talks to");
     }
 
     /** The settings of single links. */

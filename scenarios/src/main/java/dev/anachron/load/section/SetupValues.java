@@ -4,9 +4,9 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.Lists;
-import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -82,9 +82,6 @@ public final class SetupValues {
     private static final String STRONG = ConsistencyLevel.STRONG.text();
     private static final int ITEMS_AT_MOST = 8;
 
-    /** No default timeout grows for a round trip of this length. */
-    private static final long NEARBY_NANOS = 30 * SimTime.MILLI;
-
     private final Setup setup;
     private final String protocol;
     private final boolean hasSystem;
@@ -109,6 +106,7 @@ public final class SetupValues {
                 Lists.filter(cluster.section("versions").entries(), all.effects::mayHaveEffect);
         all.settings(cluster.section("settings"), whole.section("settings"), versions);
         versions.forEach(all::version);
+        whole.section("versions").entries().forEach(all::versionTimeouts);
         cluster.section("disk")
                 .entries()
                 .forEach(entry -> all.add(Rank.STATED, "", "disk ", entry));
@@ -120,8 +118,8 @@ public final class SetupValues {
         }
         all.addOtherKeys("", cluster);
         all.addOtherKeys("", written.section("network"));
-        List<Mapping> clients = written.maps("clients");
-        clients.forEach(all::client);
+        written.maps("clients").forEach(all::client);
+        resolved.maps("clients").forEach(all::clientTimeout);
         all.values.addAll(FaultValues.of(written, setup.faults()));
         return all.values;
     }
@@ -244,13 +242,58 @@ public final class SetupValues {
         resolved.entries().stream()
                 .filter(entry -> !ineffective.contains(entry.key()) && effects.mayHaveEffect(entry))
                 .forEach(entry -> addDefault(entry.key(), text(entry.value())));
+        List<Setting> changed = DefaultTimeouts.changed(setup.cluster());
         for (Setting setting : effective) {
-            addDefault(
-                    setting.name(),
-                    DefaultTimeouts.text(setting, setup.cluster().settings()).replace("..", "–"));
+            String text = defaultText(setting, setup.cluster());
+            if (changed.contains(setting) && resolved.value(setting.name()) == null) {
+                add(Rank.GROWN, "", setting.name(), text);
+            }
+            addDefault(setting.name(), text);
             if (setting.kind() == Setting.Kind.NAMES) {
                 add(Rank.ABSENT, "", setting.name(), "none");
             }
+        }
+    }
+
+    private static String defaultText(Setting setting, Setup.Cluster cluster) {
+        return DefaultTimeouts.text(setting, cluster.settings()).replace("..", "–");
+    }
+
+    /** Adds the timeouts that have grown in a version, unless the cluster has the same. */
+    private void versionTimeouts(Entry version) {
+        Setup.Cluster cluster = setup.cluster();
+        Setup.Version read = cluster.versions().get(version.key());
+        if (read == null) {
+            return;
+        }
+        for (Setting setting : DefaultTimeouts.changed(cluster.as(read))) {
+            String name = setting.name();
+            boolean shared =
+                    cluster.settings().has(name) && cluster.settings().agree(read.settings(), name);
+            if (!shared && version.mapping().section("settings").value(name) == null) {
+                add(
+                        Rank.GROWN,
+                        "",
+                        name + " in version " + version.key(),
+                        defaultText(setting, cluster.as(read)));
+            }
+        }
+    }
+
+    /** Adds a timeout that the file does not state. A client with a session has no timeout. */
+    private void clientTimeout(Mapping resolved) {
+        ClientPlan plan = UnusedSettings.plan(resolved, setup);
+        if (plan != null
+                && !plan.hasSession()
+                && (setup.works(plan) || resolved.value("count") != null)) {
+            long nanos = plan.settings().timeoutNanos();
+            boolean grown =
+                    resolved.value("timeout") == null && nanos > DefaultTimeouts.CLIENT_NANOS;
+            add(
+                    grown ? Rank.GROWN : Rank.ABSENT,
+                    resolved.text("name"),
+                    "timeout",
+                    Quantities.durationText(nanos));
         }
     }
 
@@ -280,10 +323,8 @@ public final class SetupValues {
                 && topic("", setting.key()) == Topic.TIMING
                 && setup.cluster().protocol().settings().stream()
                         .anyMatch(candidate -> candidate.name().equals(setting.key())
-                                && candidate.fallback().equals(setting.text()))
-                && new DefaultTimeouts(setup.cluster(), setup.network().topology())
-                                .amongNodesNanos()
-                        <= NEARBY_NANOS;
+                                && candidate.fallback().equals(setting.text())
+                                && !new DefaultTimeouts(setup).grows(candidate));
     }
 
     /** Whether {@code joint} is set but the bug skip-joint-consensus is on, so that several members simply change at once. */

@@ -1,5 +1,6 @@
 package dev.anachron.load.stored;
 
+import static dev.anachron.load.stored.StoredScenario.changed;
 import static dev.anachron.load.stored.StoredScenario.text;
 import static dev.anachron.load.stored.StoredScenario.variant;
 
@@ -7,8 +8,6 @@ import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.section.Catalogues;
-import dev.anachron.load.section.DefaultTimeouts;
-import dev.anachron.load.section.UnusedSettings;
 import dev.anachron.load.variant.SetOption;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Changes;
@@ -19,7 +18,6 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Setup;
-import dev.anachron.spi.Setting;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,8 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Migrates a stored scenario to format 4 by writing out the defaults that have changed, so that its
- * runs stay the same. Before, a single consistency level applied only to reads, no timeout but
- * {@code replica-timeout} grew with the round trip, and a Redis of four nodes had no replica.
+ * runs stay the same. Before, a single consistency level applied only to reads, and a Redis of four
+ * nodes had no replica. Timeouts are not written out, since the old ones were wrong for distant
+ * nodes.
  */
 final class StoredDefaults {
     private static final String SETTINGS = "cluster.settings.";
@@ -85,16 +84,6 @@ final class StoredDefaults {
         return root;
     }
 
-    private Mapping changed(Mapping root, Plan plan, Entry change) {
-        if (plan.isBase()) {
-            return Changes.apply(root, change, ignored);
-        }
-        Mapping variants = root.section("variants");
-        return root.with(
-                "variants",
-                variants.with(plan.name(), variants.section(plan.name()).with(change)));
-    }
-
     /** A variant as it is written, and with each value of its sweep. */
     private Stream<Mapping> swept(Mapping variant) {
         return Stream.concat(
@@ -143,24 +132,9 @@ final class StoredDefaults {
     private void addDefaults(Mapping variant, boolean withSettings, Map<String, Tree> values) {
         VariantContent content = VariantContent.withoutNotices(
                 variant, head.seed(), Catalogues.standard(), new Problems());
-        Mapping resolved = content.resolved().tree();
         Setup setup = content.setup();
         if (setup == null) {
             return;
-        }
-        for (Setting setting : DefaultTimeouts.changed(setup.cluster())) {
-            if (withSettings && valueAt(resolved, SETTINGS + setting.name()) == null) {
-                values.put(SETTINGS + setting.name(), trees.of(setting.fallback()));
-            }
-        }
-        for (Mapping client : resolved.maps("clients")) {
-            Setup.ClientPlan plan = UnusedSettings.plan(client, setup);
-            if (plan != null
-                    && !plan.hasSession()
-                    && client.value("timeout") == null
-                    && plan.settings().timeoutNanos() > DefaultTimeouts.CLIENT_NANOS) {
-                values.put(clientPath(client) + ".timeout", trees.of("1s"));
-            }
         }
         if (withSettings
                 && Tree.textOf(valueAt(variant, "cluster.system")).equals("redis")

@@ -62,7 +62,7 @@ public final class StoredScenario {
         StoredArrivals arrivals =
                 format < 3 ? new StoredArrivals(corrected(source, units.tree, notices)) : null;
         Mapping closed = arrivals == null ? units.tree : arrivals.closed;
-        Mapping migrated = format < 4 ? fromFormat3(closed) : closed;
+        Mapping migrated = StoredLinks.written(format < 4 ? fromFormat3(closed) : closed);
         if (migrated.equals(stored)) {
             return source;
         }
@@ -133,6 +133,17 @@ public final class StoredScenario {
             }
         }
         return root;
+    }
+
+    /** The scenario with a change in one of its variants. */
+    static Mapping changed(Mapping root, Plan plan, Entry change) {
+        if (plan.isBase()) {
+            return Changes.apply(root, change, new Problems());
+        }
+        Mapping variants = root.section(VARIANTS);
+        return root.with(
+                VARIANTS,
+                variants.with(plan.name(), variants.section(plan.name()).with(change)));
     }
 
     static Mapping variant(Mapping root, Plan plan) {

@@ -55,9 +55,14 @@ final class ExperimentReader {
         for (int i = 0; i < read.size(); i++) {
             faults.put(unread.get(i), read.get(i));
         }
-        return Optional.ofNullable(content.setup())
-                .map(calm -> calm.lasting(experiment.durationNanos(subject))
-                        .with(experiment.faults().stream().map(faults::get).toList()));
+        long durationNanos = experiment.durationNanos(subject);
+        List<PlannedFault> planned =
+                experiment.faults().stream().map(faults::get).toList();
+        // A delay that lasts the whole run also changes the default timeouts.
+        return planned.stream().anyMatch(fault -> fault.delaysAllOf(durationNanos))
+                ? experiment.draft(subject).setup()
+                : Optional.ofNullable(content.setup())
+                        .map(calm -> calm.lasting(durationNanos).with(planned));
     }
 
     private static @Nullable VariantContent content(Configuration configuration) {

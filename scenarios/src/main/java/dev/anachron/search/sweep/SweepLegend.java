@@ -10,16 +10,19 @@ import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.SetupValue;
 import dev.anachron.scenario.SetupValue.Rank;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * Makes the legend of a sweep's page and charts, which describes the set-up and the variants. It
- * names only the settings that are equal in all combinations and seeds.
+ * names only the settings that are equal in all combinations and seeds, and the grown timeouts.
  */
 final class SweepLegend {
     private static final int LINE_LETTERS = 80;
+    private static final int LENGTHS_AT_MOST = 3;
 
     /** The words in place of a fault's varied start or length. Without them, the fault would seem to last for the whole run. */
     private static final Map<String, String> VARIED_TIME_WORDS = Map.of(
@@ -50,12 +53,13 @@ final class SweepLegend {
                 .flatMap(List::stream)
                 .filter(variant -> variant.name().equals(first.name()))
                 .toList();
-        List<SetupValue> values = first.values().stream()
+        Stream<SetupValue> common = first.values().stream()
                 .filter(value -> !isDrawn(value, first))
                 .flatMap(value -> sameName.stream().allMatch(variant -> hasValue(variant, value))
                         ? Stream.of(value)
-                        : asVariedTime(value))
-                .toList();
+                        : asVariedTime(value));
+        List<SetupValue> values =
+                Stream.concat(common, variedTimeouts(sameName)).toList();
         return new Variant(
                 first.name(),
                 first.story(),
@@ -66,6 +70,30 @@ final class SweepLegend {
                 first.drawn(),
                 first.captions(),
                 values);
+    }
+
+    /** The timeouts that have not grown alike in all combinations. Of many lengths, the legend has the first and the last. */
+    private static Stream<SetupValue> variedTimeouts(List<Variant> combinations) {
+        Map<SetupValue, List<String>> lengths = new LinkedHashMap<>();
+        combinations.stream()
+                .flatMap(variant -> variant.values().stream())
+                .filter(value -> value.rank() == Rank.GROWN)
+                .distinct()
+                .filter(value ->
+                        !combinations.stream().allMatch(variant -> hasValue(variant, value)))
+                .forEach(value -> lengths.computeIfAbsent(grown(value, ""), _ -> new ArrayList<>())
+                        .add(value.value()));
+        return lengths.entrySet().stream().map(timeout -> {
+            List<String> all = timeout.getValue();
+            String words = all.size() <= LENGTHS_AT_MOST
+                    ? String.join(" or ", all)
+                    : all.getFirst() + " … " + all.getLast();
+            return grown(timeout.getKey(), words + " (varies)");
+        });
+    }
+
+    private static SetupValue grown(SetupValue timeout, String words) {
+        return new SetupValue(Rank.GROWN, timeout.party(), timeout.key(), words, timeout.topic());
     }
 
     private static boolean hasValue(Variant variant, SetupValue value) {

@@ -19,7 +19,7 @@ settings:
   tombstone-expiry: { is: 240h, source: "CREATE TABLE: gc_grace_seconds is 864000" }
   group-commit: { is: true, source: "cassandra.yaml, commitlog_sync: in group mode, waiting writes share a flush" }
   parallel-flush: { is: true, source: "DataStax documentation, nodetool tpstats: reads and writes are stages, each with its own queue and thread pool" }
-  separate-read: { is: true, source: "cassandra.yaml, paxos_variant: the default v1 takes four round trips for a write and three for a read. StorageProxy: a refused round pauses for up to 100 ms, until cas_contention_timeout, 1 s. Ours: that bound doubles, only a request that has not bid by then fails, and a coordinator runs one round per key at a time, as v2 does (Paxos.cas)" }
+  separate-read: { is: true, source: "cassandra.yaml, paxos_variant: the default v1 takes four round trips for a write and three for a read. StorageProxy: a refused round pauses for up to 100 ms, until cas_contention_timeout, 1 s. Ours: that bound doubles, only a request that has not bid by then fails, a coordinator runs one round per key at a time, and reads do not hold up each other, as in v2 (Paxos.cas)" }
 nodes-have:
   disk: { is: { sync: 10s, buffer: 100ms }, source: "cassandra.yaml: commitlog_sync: periodic, every 10 s. AbstractCommitLogService and CommitLogSegmentReader: the log gets a marker every 100 ms, and a restarted process replays it only up to the last one" }
 options:

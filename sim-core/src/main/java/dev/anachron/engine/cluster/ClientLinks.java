@@ -8,6 +8,7 @@ import dev.anachron.client.ClientSettings;
 import dev.anachron.client.Distance;
 import dev.anachron.client.Reach;
 import dev.anachron.network.Topology.Link;
+import dev.anachron.scenario.LastingDelays;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the {@link Reach} of each client and router: its nodes with their distances. Consecutive clients with equal links share one. */
 final class ClientLinks {
     private final Setup setup;
+    private final LastingDelays delays;
     private final Map<NodeId, String> regions = new LinkedHashMap<>();
     private final Map<String, Long> typicalNanos = new TreeMap<>();
 
@@ -34,6 +36,7 @@ final class ClientLinks {
 
     ClientLinks(Setup setup) {
         this.setup = setup;
+        this.delays = new LastingDelays(setup);
         setup.cluster()
                 .regions()
                 .nodes()
@@ -63,7 +66,8 @@ final class ClientLinks {
     private boolean isLike(ClientPlan client, Known known) {
         ClientSettings settings = client.settings();
         ClientSettings other = known.client.settings();
-        boolean standardLinks = !linked.contains(settings.id()) && !linked.contains(other.id());
+        boolean standardLinks =
+                delays.isEmpty() && !linked.contains(settings.id()) && !linked.contains(other.id());
         return settings.sees().equals(other.sees())
                 && settings.policy().byDistance() == other.policy().byDistance()
                 && client.region().equals(known.client.region())
@@ -101,6 +105,8 @@ final class ClientLinks {
 
     private long oneWayNanos(Link link) {
         Latency latency = setup.network().topology().latency(link);
-        return typicalNanos.computeIfAbsent(latency.text(), text -> latency.typicalNanos());
+        return SimTime.plus(
+                typicalNanos.computeIfAbsent(latency.text(), text -> latency.typicalNanos()),
+                delays.nanos(link, LastingDelays.ANY_TYPE));
     }
 }

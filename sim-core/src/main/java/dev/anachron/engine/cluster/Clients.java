@@ -24,7 +24,6 @@ import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -72,12 +71,9 @@ public final class Clients {
     }
 
     public void startAll() {
-        List<Integer> numbers = ClientNumbers.of(
-                setup.clients().stream().map(client -> client.settings().id()).toList());
+        ActiveClients active = new ActiveClients(setup);
         ClientLinks links = new ClientLinks(setup);
-        for (int i = 0; i < setup.clients().size(); i++) {
-            startClient(i, numbers.get(i), links);
-        }
+        setup.clients().forEach(plan -> startClient(plan, active, links));
         for (int i = 0; i < setup.script().size(); i++) {
             ScriptStep step = setup.script().get(i);
             ClientTimer.ScriptStep due =
@@ -87,12 +83,13 @@ public final class Clients {
         }
     }
 
-    private void startClient(int index, int number, ClientLinks links) {
-        ClientPlan plan = setup.clients().get(index);
+    private void startClient(ClientPlan plan, ActiveClients active, ClientLinks links) {
         ClientSettings settings = plan.settings().endingBy(setup.finalReads().healNanos());
         Workload workload = plan.workload() == null
                 ? null
-                : plan.workload().factory().apply(plan.workloadSettings(), number);
+                : plan.workload()
+                        .factory()
+                        .apply(plan.workloadSettings(), active.workloadNumber(plan));
         if (workload != null) {
             workload.share(values);
         }
@@ -104,8 +101,8 @@ public final class Clients {
                 clientRandom,
                 process.clock,
                 history,
-                index,
-                setup.clients().size(),
+                active.place(plan),
+                active.all().size(),
                 cluster.shards(),
                 links.reach(plan),
                 shard -> Objects.requireNonNull(services.get(shard.name())),

@@ -5,13 +5,13 @@ import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Statement;
-import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ClientTimer;
 import dev.anachron.engine.loop.EventLoop;
 import dev.anachron.engine.process.Processes;
 import dev.anachron.engine.recording.HistoryRecorder;
 import dev.anachron.engine.recording.Recorder;
 import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.ClientPlan;
 
 import java.util.Comparator;
 import java.util.List;
@@ -33,19 +33,20 @@ public record FinalPhase(
                 .distinct()
                 .toList();
         Shards shards = setup.cluster().shards();
-        List<ClientSettings> clients = setup.clients().stream()
-                .filter(plan -> !plan.hasSession())
-                .map(Setup.ClientPlan::settings)
-                .toList();
+        List<ClientPlan> clients = new ActiveClients(setup)
+                .all().stream().filter(plan -> !plan.hasSession()).toList();
         Map<NodeId, Integer> asked = new TreeMap<>();
         int number = setup.script().size();
         recorder.causedByNothing();
         for (NodeId node : setup.cluster().nodes()) {
             // The client with the least to do, since each has one operation at a time.
+            // An idle client reads only where no other can.
             NodeId reader = clients.stream()
-                    .filter(client -> client.sees().contains(node))
-                    .map(ClientSettings::id)
-                    .min(Comparator.comparing(id -> asked.getOrDefault(id, 0)))
+                    .filter(client -> client.settings().sees().contains(node))
+                    .min(Comparator.comparing((ClientPlan client) -> !setup.works(client))
+                            .thenComparing(client ->
+                                    asked.getOrDefault(client.settings().id(), 0)))
+                    .map(client -> client.settings().id())
                     .orElse(null);
             if (reader == null) {
                 continue;
