@@ -160,7 +160,7 @@ class StoriesAreTrueTest {
         assertThat(judged.stories().explained().stream()
                         .flatMap(one -> judged.stories().steps(one).stream()))
                 .extracting(Evidence::text)
-                .contains("n1 gave c1's remove cart=900002 the timestamp 0.551 s by its clock,"
+                .contains("n1 gave c1's insert cart=900002 the timestamp 0.551 s by its clock,"
                         + " which it had read 38 ms earlier.");
     }
 

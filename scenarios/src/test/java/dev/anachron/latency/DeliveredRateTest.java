@@ -32,7 +32,7 @@ class DeliveredRateTest {
         assertThat(overloaded.unwrapped())
                 .contains("0 of 2 expectations", "the queue kept growing")
                 .doesNotContain("Not sent");
-        assertThat(run(yaml.formatted("rate: 30/s")).code()).isZero();
+        assertThat(run(yaml.formatted("rate: 60/s")).code()).isZero();
         assertThat(run(yaml.formatted("rate: 300/s, arrivals: closed")).unwrapped())
                 .contains("2 of 2 expectations")
                 .containsPattern(

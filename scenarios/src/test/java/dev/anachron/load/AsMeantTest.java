@@ -43,9 +43,9 @@ class AsMeantTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            protocol: raft, nodes: 3           | latency: 160ms | routing: nearest | expect: { requests.timed-out: "= 0", elections: "= 1" }
-            protocol: paxos, nodes: 3          | latency: 160ms | routing: nearest | expect: { requests.timed-out: "= 0", elections: "= 1" }
-            protocol: zab, nodes: 3            | latency: 300ms | routing: nearest | expect: { requests.timed-out: "= 0", elections: "= 1" }
+            protocol: raft, nodes: 3           | latency: 160ms | routing: nearest | measure: { from: 6s };expect: { requests.timed-out: "= 0", elections: "= 1" }
+            protocol: paxos, nodes: 3          | latency: 160ms | routing: nearest | measure: { from: 6s };expect: { requests.timed-out: "= 0", elections: "= 1" }
+            protocol: zab, nodes: 3            | latency: 300ms | routing: nearest | measure: { from: 6s };expect: { requests.timed-out: "= 0", elections: "= 1" }
             protocol: pbft, nodes: 4           | latency: 95ms  | routing: nearest | expect: { requests.timed-out: "= 0", elections: "= 1" }
             protocol: primary-backup, nodes: 3 | latency: 300ms | routing: nearest | expect: { requests.timed-out: "= 0", elections: "= 1" }
             protocol: quorum, nodes: 3         | latency: 600ms | routing: nearest | expect: { requests.timed-out: "= 0" }

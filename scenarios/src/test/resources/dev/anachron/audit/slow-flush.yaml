@@ -15,7 +15,7 @@ script:
   - { at: 570ms, client: c1, insert: { tags: 900004 } }
   - { at: 570ms, client: c2, insert: { tags: 900005 } }
   - { at: 549ms, client: c2, read: tags }
-  - { at: 549ms, client: c1, remove: { cart: 900002 }, asks: n1 }
+  - { at: 549ms, client: c1, insert: { cart: 900002 }, asks: n1 }
   - { at: 84ms, client: c2, insert: { tags: 900006 } }
 faults:
   - { at: 595ms, for: 202ms, reorder: { share: 5%, by: 24ms..49ms } }
