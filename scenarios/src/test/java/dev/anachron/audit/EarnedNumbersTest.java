@@ -46,7 +46,7 @@ class EarnedNumbersTest {
             failures-in-a-row        | base            | unavailable-for | 2200  | 2220
             failures-in-a-row        | base            | stale-reads     | 7     | 7
             refused-then-waiting     | base            | unavailable-for | 2290  | 2320
-            ring-at-once             | base            | lost-writes     | 2     | 2
+            ring-at-once             | base            | lost-writes     | 0     | 0
             """)
     void theNumberIsRight(
             String scenario, String variant, String measure, double least, double most)
@@ -66,10 +66,6 @@ class EarnedNumbersTest {
 
     @Test
     void aVerdictSaysThatOnlyAnUnusedCopyHasAWrite() throws Exception {
-        assertThat(RightAnswersTest.judged("ring-at-once", "base")
-                        .verdict("durability")
-                        .reason())
-                .contains("only on a copy that no client is served from");
         assertThat(RightAnswersTest.judged("stale-cart", "base")
                         .verdict("durability")
                         .reason())

@@ -88,6 +88,23 @@ class KeptOrLostTest {
                 """.formatted(step));
     }
 
+    /** The object x gets another replica, and y does not. */
+    @ParameterizedTest(name = "ring-change: {0}")
+    @CsvSource({"at-once, 1", "in-steps, 0"})
+    void aWriteOnlyOnAFormerReplicaIsLost(String change, int lost) throws Exception {
+        assertLoses(lost, """
+                duration: 6s
+                cluster:
+                  protocol: quorum
+                  nodes: 4
+                  settings: { replicas: 1, joining: 2, joining-at: 1s, ring-change: %s }
+                clients: [{ name: c }]
+                script:
+                  - { at: 200ms, client: c, write: { x: 1 } }
+                  - { at: 400ms, client: c, write: { y: 1 } }
+                """.formatted(change));
+    }
+
     /** The first write has the greatest timestamp, and is the only one on the disk. */
     @Test
     void aPowerCutLosesEveryUnsyncedWriteWhateverItsTimestamp() throws Exception {

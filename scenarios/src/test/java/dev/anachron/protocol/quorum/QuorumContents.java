@@ -16,7 +16,7 @@ public final class QuorumContents {
     public static Contents of(Node node) {
         Replica replica = Contents.field(node, "replica", Replica.class);
         Map<String, Cell> cells = new TreeMap<>();
-        replica.addTo(cells);
+        replica.addTo(cells, _ -> true);
         Map<String, List<Copy>> copies = new TreeMap<>();
         cells.keySet().forEach(key -> copies.put(key, copies(replica.own(key), false)));
         for (Replica.Hint hint : replica.hints()) {
