@@ -64,8 +64,9 @@ public final class SessionUpdates {
                 problems.add(
                         place,
                         "'session' cannot keep its guarantee, since changes of '" + key
-                                + "' can overwrite each other; expected writes at level 'serial',"
-                                + " or another level with the setting 'updates: merge'");
+                                + "' can overwrite each other; expected writes at level 'serial', a"
+                                + " single client with 'arrivals: closed', or level 'quorum' with the"
+                                + " setting 'updates: merge'");
             }
         });
     }
