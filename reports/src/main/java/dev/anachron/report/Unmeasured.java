@@ -3,6 +3,7 @@ package dev.anachron.report;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
@@ -10,6 +11,7 @@ import dev.anachron.check.Measurement;
 import dev.anachron.check.Measures;
 import dev.anachron.check.measure.Availability;
 import dev.anachron.check.measure.HiddenOutages;
+import dev.anachron.check.measure.Requesters;
 import dev.anachron.check.measure.TailSamples;
 import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.observation.FaultReport;
@@ -46,12 +48,17 @@ public sealed interface Unmeasured {
     }
 
     /** An outage could hide in a stretch without requests. */
-    record Unobserved(Interval stretch) implements Unmeasured {
+    record Unobserved(HiddenOutages.Gap gap) implements Unmeasured {
         @Override
         public String reason() {
-            return "too few requests to measure outages: no client asked for "
-                    + SimTime.length(stretch.nanos()) + " from "
-                    + SimTime.moment(stretch.fromNanos());
+            String silence = switch (gap.silent()) {
+                case Requesters.All _ -> "no client asked";
+                case Requesters.Client(NodeId client) -> client + " did not ask";
+                case Requesters.Kind(boolean reads) -> reads ? "no client read" : "no client wrote";
+            };
+            return "too few requests to measure outages: " + silence + " for "
+                    + SimTime.length(gap.time().nanos()) + " from "
+                    + SimTime.moment(gap.time().fromNanos());
         }
     }
 

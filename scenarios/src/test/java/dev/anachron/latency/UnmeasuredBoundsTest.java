@@ -67,6 +67,27 @@ class UnmeasuredBoundsTest {
         assertThat(result(RARE_CLIENT, expect, set)).isEqualTo(result);
     }
 
+    /** A reader that is answered throughout says nothing about writes, or about another client. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            untested | clients.other.think=4s
+            untested | clients.other.workload.register.reads=100%
+            not met  | clients.other.think=100ms
+            met      | clients.other.until=4500ms
+            """)
+    void aBusyReaderHidesNoOtherGap(String result, String set) throws Exception {
+        String yaml = """
+                duration: 10s
+                cluster: { protocol: raft, nodes: 3 }
+                clients:
+                  - { name: busy, workload: { register: { reads: 100% } }, rate: 50/s, consistency: eventual }
+                  - { name: other, workload: { register: { reads: 0% } }, think: 4s }
+                faults: [{ at: 5s, for: 2500ms, partition: [[n1], [n2], [n3]] }]
+                """;
+
+        assertThat(result(yaml, "unavailable-for: \"< 500ms\"", set)).isEqualTo(result);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             unavailable-for: "< 500ms"

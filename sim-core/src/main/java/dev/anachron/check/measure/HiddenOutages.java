@@ -9,13 +9,15 @@ import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds the outages that a run may have had unnoticed, since no client sent a request to the shard.
+ * Finds the outages that a run may have had unnoticed, since no request was sent that they would have hit.
  * Each strike with an effect may hide one: its longest stretch without requests, up to the next
  * request. That stretch may outlast the fault, since a store needs time to recover.
  *
@@ -23,6 +25,9 @@ import java.util.stream.Stream;
  * of all pauses between them would leave no run with a long fault tested.
  */
 public record HiddenOutages(Dossier run, List<Strike> strikes) {
+    /** While others go on asking, a shorter pause of one client or kind of request is only chance. */
+    private static final long LEAST_PARTIAL_GAP_NANOS = SimTime.SECOND;
+
     /** A strike with an effect. One that is over at once has a time without length. */
     public record Strike(Interval time, List<NodeId> parties) {}
 
@@ -31,16 +36,19 @@ public record HiddenOutages(Dossier run, List<Strike> strikes) {
      *
      * @param longest the longest stretch without requests that adds to this value
      */
-    public record Worst(double value, Interval longest) {}
+    public record Worst(double value, Gap longest) {}
+
+    /** A stretch without requests of some kind. */
+    public record Gap(Interval time, Requesters silent) {}
 
     /** The longest outage in milliseconds; empty if no outage can hide. */
     public Optional<Worst> unavailableFor() {
-        List<Interval> hidden = stretches(HiddenOutages::waits);
+        List<Gap> hidden = stretches(HiddenOutages::waitOf);
         List<Outage> shown = Outages.measured(run);
         return longest(hidden).map(longest -> {
             long nanos = Stream.concat(
                             shown.stream().map(Outage::time),
-                            hidden.stream().map(stretch -> joined(stretch, shown)))
+                            hidden.stream().map(gap -> joined(gap.time(), shown)))
                     .mapToLong(Interval::nanos)
                     .reduce(0, Math::max);
             return new Worst(SimTime.toMillis(nanos), longest);
@@ -50,32 +58,31 @@ public record HiddenOutages(Dossier run, List<Strike> strikes) {
     /** The availability; empty if no outage can hide. */
     public Optional<Worst> availability() {
         // The availability of a script is a share of the time that its steps represent.
-        List<Interval> hidden = stretches(
-                OutageRules.isScripted(run) ? HiddenOutages::timesOfSteps : HiddenOutages::waits);
-        return longest(hidden).map(longest -> new Worst(Availability.with(hidden, run), longest));
+        List<Gap> hidden = stretches(
+                OutageRules.isScripted(run) ? HiddenOutages::timeOfStep : HiddenOutages::waitOf);
+        List<Interval> times = hidden.stream().map(Gap::time).toList();
+        return longest(hidden).map(longest -> new Worst(Availability.with(times, run), longest));
     }
 
-    private static Stream<Interval> waits(Dossier part) {
-        return part.history().operations().stream()
-                .map(request -> new Interval(request.invokedNanos(), request.returnedNanos()));
+    private static Interval waitOf(Operation request) {
+        return new Interval(request.invokedNanos(), request.returnedNanos());
     }
 
-    private static Stream<Interval> timesOfSteps(Dossier part) {
-        return part.history().operations().stream()
-                .map(step -> ScriptOutages.timeOf(step, SimTime.NEVER));
+    private static Interval timeOfStep(Operation step) {
+        return ScriptOutages.timeOf(step, SimTime.NEVER);
     }
 
-    /** @param observed the times about which the requests to a shard say something */
-    private List<Interval> stretches(Function<Dossier, Stream<Interval>> observed) {
-        Interval asking = askingTime().within(run.load().measuring().window());
-        List<Interval> hidden = new ArrayList<>();
+    /** @param observed the time about which a request says something */
+    private List<Gap> stretches(Function<Operation, Interval> observed) {
+        List<Gap> hidden = new ArrayList<>();
         for (Dossier part : run.parts()) {
-            if (part.byClient().isEmpty()) {
-                continue;
-            }
-            List<Interval> gaps = gaps(
-                    Stream.concat(observed.apply(part), OutageRules.stopped(part).stream()),
-                    asking);
+            List<Gap> gaps = new ArrayList<>();
+            requestsOf(part).forEach((requesters, requests) -> {
+                Stream<Interval> known = Stream.concat(
+                        requests.stream().map(observed), OutageRules.stopped(part).stream());
+                gaps(known, askingTime(requesters, requests))
+                        .forEach(time -> gaps.add(new Gap(time, requesters)));
+            });
             strikes.stream()
                     .filter(strike -> concerns(strike, part))
                     .forEach(strike -> longestOf(strike, gaps).ifPresent(hidden::add));
@@ -83,20 +90,41 @@ public record HiddenOutages(Dossier run, List<Strike> strikes) {
         return hidden;
     }
 
-    /** From when the first client begins until the last one ends. Steps count only without workloads. */
-    private Interval askingTime() {
+    /** A script chooses each request, so only its steps as a whole can leave a gap. */
+    private Map<Requesters, List<Operation>> requestsOf(Dossier part) {
+        Map<Requesters, List<Operation>> groups = new LinkedHashMap<>();
+        boolean isScripted = OutageRules.isScripted(run);
+        for (Operation request : part.history().operations()) {
+            List<Requesters> all = isScripted
+                    ? List.of(new Requesters.All())
+                    : List.of(
+                            new Requesters.All(),
+                            new Requesters.Kind(request.command().readsOnly()),
+                            new Requesters.Client(request.client().owner()));
+            all.forEach(group ->
+                    groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(request));
+        }
+        return groups;
+    }
+
+    /** From when the first of their clients begins until the last one ends. Steps count only without workloads. */
+    private Interval askingTime(Requesters requesters, List<Operation> requests) {
+        List<Operation> all =
+                requesters instanceof Requesters.All ? run.history().operations() : requests;
         List<Interval> times = OutageRules.isScripted(run)
-                ? run.history().operations().stream()
-                        .map(Operation::invokedNanos)
-                        .map(nanos -> new Interval(nanos, nanos))
+                ? all.stream()
+                        .map(step -> new Interval(step.invokedNanos(), step.invokedNanos()))
                         .toList()
-                : run.byClient().keySet().stream()
+                : all.stream()
+                        .map(request -> request.client().owner())
+                        .distinct()
                         .map(client -> OutageRules.askingTime(client, run))
                         .filter(time -> time.nanos() > 0)
                         .toList();
         return new Interval(
-                times.stream().mapToLong(Interval::fromNanos).min().orElse(0),
-                times.stream().mapToLong(Interval::toNanos).max().orElse(0));
+                        times.stream().mapToLong(Interval::fromNanos).min().orElse(0),
+                        times.stream().mapToLong(Interval::toNanos).max().orElse(0))
+                .within(run.load().measuring().window());
     }
 
     private List<Interval> gaps(Stream<Interval> observed, Interval asking) {
@@ -111,11 +139,14 @@ public record HiddenOutages(Dossier run, List<Strike> strikes) {
         return gaps;
     }
 
-    private Optional<Interval> longestOf(Strike strike, List<Interval> gaps) {
+    private Optional<Gap> longestOf(Strike strike, List<Gap> gaps) {
+        Interval since = new Interval(strike.time().fromNanos(), SimTime.NEVER);
         return longest(gaps.stream()
-                .filter(gap -> gap.fromNanos() <= strike.time().toNanos())
-                .map(gap -> gap.within(new Interval(strike.time().fromNanos(), SimTime.NEVER)))
-                .filter(this::outlastsDeadline)
+                .filter(gap -> gap.time().fromNanos() <= strike.time().toNanos())
+                .map(gap -> new Gap(gap.time().within(since), gap.silent()))
+                .filter(gap -> outlastsDeadline(gap.time())
+                        && (gap.silent() instanceof Requesters.All
+                                || gap.time().nanos() >= LEAST_PARTIAL_GAP_NANOS))
                 .toList());
     }
 
@@ -149,7 +180,7 @@ public record HiddenOutages(Dossier run, List<Strike> strikes) {
         return new Interval(fromNanos, toNanos);
     }
 
-    private static Optional<Interval> longest(List<Interval> stretches) {
-        return stretches.stream().max(Comparator.comparingLong(Interval::nanos));
+    private static Optional<Gap> longest(List<Gap> gaps) {
+        return gaps.stream().max(Comparator.comparingLong(gap -> gap.time().nanos()));
     }
 }
