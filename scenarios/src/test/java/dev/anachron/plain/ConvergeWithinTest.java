@@ -109,6 +109,26 @@ class ConvergeWithinTest {
                 .isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"6s", "1900ms"})
+    void twoPrimariesOfOneEpochDisagreeAboutEntriesOfTheSameVersion(String until) throws Exception {
+        Judged judged = judged("""
+                duration: 6s
+                cluster: { protocol: primary-backup, nodes: 3, settings: { failover: alone, fencing: none } }
+                clients:
+                  - { name: a, sees: n2, workload: { counter: { reads: 50% } }, until: UNTIL }
+                  - { name: b, sees: n3, workload: register, until: UNTIL }
+                faults: [{ at: 500ms, crash: n1 }, { at: 500ms, for: 1500ms, partition: [[n2], [n3]] }]
+                expect: { diverged-for: "<= 1s" }
+                """.replace("UNTIL", until));
+
+        assertThat(judged.measure("diverged-for")).isEqualTo(4000);
+    }
+
+    private static Judged judged(String yaml, String... sets) throws Exception {
+        return Case.all(yaml, sets).getFirst().judged(1);
+    }
+
     private static Case absence(
             String protocol, String settings, String workload, String fault, String... sets)
             throws Exception {

@@ -1,6 +1,8 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.trace.ByPosition;
 import dev.anachron.base.Command;
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Follows each write after the last fault, from the first replica of a group that has it to the
  * last one. A replica also has a write if it has one that replaces it. A log counts as one object,
- * whose version is the last applied entry.
+ * whose version is the last applied entry. Two primaries of one epoch give different entries the same
+ * version, so the contents of entries are compared, too.
  */
 final class SpreadingWrites implements ClusterTimeline.Observer {
     private static final String LOG = "";
@@ -43,6 +46,12 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
 
     private final Map<NodeId, ReplicaState> states = new LinkedHashMap<>();
     private final Map<NodeId, Version> applied = new LinkedHashMap<>();
+
+    /** The entry that each node applied last at each position. */
+    private final Map<NodeId, ByPosition<Fact.Apply>> entries = new LinkedHashMap<>();
+
+    /** The versions under which nodes have applied different contents. */
+    private final Set<Version> ambiguous = new LinkedHashSet<>();
 
     /** By object, the versions that only some replicas have, and since when; the oldest first. */
     private final Map<String, Map<Version, Long>> spreading = new LinkedHashMap<>();
@@ -123,7 +132,7 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
         }
         String key = LOG;
         switch (noted.fact()) {
-            case Fact.Apply apply -> applied.put(node, apply.entry());
+            case Fact.Apply apply -> apply(node, apply);
             case Fact.Snapshot snapshot
             when snapshot.installed() -> applied.put(node, snapshot.last());
             case Fact.Stored stored -> {
@@ -137,6 +146,32 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
         if (isCalm && !starting) {
             update(key, noted.atNanos());
         }
+    }
+
+    private void apply(NodeId node, Fact.Apply apply) {
+        Version entry = apply.entry();
+        applied.put(node, entry);
+        entries.computeIfAbsent(node, _ -> new ByPosition<>()).put(entry.position(), apply);
+        if (contentsDiffer(entry)) {
+            ambiguous.add(entry);
+        }
+    }
+
+    /** Whether the nodes last applied different contents under this version. */
+    private boolean contentsDiffer(Version entry) {
+        Described first = null;
+        for (ByPosition<Fact.Apply> ofNode : entries.values()) {
+            Fact.Apply apply = ofNode.get(entry.position());
+            if (apply == null || !apply.entry().equals(entry)) {
+                continue;
+            }
+            if (first == null) {
+                first = apply.content();
+            } else if (!first.equals(apply.content())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
@@ -158,6 +193,9 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
         if (order.leaderless()) {
             part.history().byKey().keySet().forEach(key -> update(key, nowNanos));
         } else {
+            // Logs may end with the same entry, and still differ before it.
+            Map<Version, Long> versions = spreading.computeIfAbsent(LOG, _ -> new LinkedHashMap<>());
+            ambiguous.forEach(entry -> versions.putIfAbsent(entry, nowNanos));
             update(LOG, nowNanos);
         }
     }
@@ -180,7 +218,7 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
             long holders = replicas.stream()
                     .filter(replica -> has(replica, key, next.getKey()))
                     .count();
-            if (holders > 0 && holders < replicas.size()) {
+            if (holders > 0 && (holders < replicas.size() || contentsDiffer(next.getKey()))) {
                 return;
             }
             count(nowNanos - next.getValue());
