@@ -30,6 +30,15 @@ class ConvergeWithinTest {
             expect: { diverged-for: "< 1s" }
             """;
 
+    /** Node n4 joins the ring, and n3 misses the last writes. */
+    private static final String RING = """
+            duration: 5s
+            cluster: { protocol: quorum, nodes: 4, settings: { replicas: 3, joining: 1, joining-at: 100ms, ring-delay: 50ms } }
+            clients: [{ name: c, workload: { register: { keys: 5 } }, sees: [n1], until: 1400ms }]
+            faults: [{ at: 1s, for: 500ms, partition: [[n3], [others]] }]
+            expect: { diverged-for: "<= 1s" }
+            """;
+
     @ParameterizedTest
     @CsvSource({"anti-entropy=0ms, false", "anti-entropy=4s, false", "anti-entropy=200ms, true"})
     void theReplicasMustAgreeInTime(String setting, boolean met) throws Exception {
@@ -123,6 +132,21 @@ class ConvergeWithinTest {
                 """.replace("UNTIL", until));
 
         assertThat(judged.measure("diverged-for")).isEqualTo(4000);
+    }
+
+    @Test
+    void theReplicasOfTheFinalRingMustAgree() throws Exception {
+        assertThat(judged(RING).measure("diverged-for")).isEqualTo(3500);
+        assertThat(judged(RING, "cluster.settings.anti-entropy=200ms").measure("diverged-for"))
+                .isLessThan(1000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1400ms", "5s"})
+    void aRingThatChangesAfterTheLastFaultIsNotMeasured(String until) throws Exception {
+        Judged judged = judged(RING, "cluster.settings.joining-at=3s", "clients.1.until=" + until);
+
+        assertThat(judged.measure("diverged-for")).isNaN();
     }
 
     private static Judged judged(String yaml, String... sets) throws Exception {

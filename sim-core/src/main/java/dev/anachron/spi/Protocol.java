@@ -109,6 +109,11 @@ public interface Protocol {
         return deployment.nodes();
     }
 
+    /** The nodes that keep an object after all planned changes of its placement. */
+    default List<NodeId> finalReplicas(Deployment deployment, String key) {
+        return replicas(deployment, key);
+    }
+
     /** The node to which any other leader hands over; by default none. */
     default Optional<PreferredLeader> preferredLeader(Deployment deployment) {
         return Optional.empty();

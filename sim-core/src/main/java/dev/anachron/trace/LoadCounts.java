@@ -25,6 +25,7 @@ import java.util.function.Predicate;
  * @param weakReadsBehindFlush those of them that had to wait for a flush
  * @param allowances the time that each answer normally needs
  * @param replicas for each requested key that only some nodes of its shard keep, these nodes
+ * @param finalReplicas the same, after all planned changes of the ring
  */
 public record LoadCounts(
         Measuring measuring,
@@ -38,7 +39,8 @@ public record LoadCounts(
         long weakReads,
         long weakReadsBehindFlush,
         Allowances allowances,
-        Map<String, List<NodeId>> replicas) {
+        Map<String, List<NodeId>> replicas,
+        Map<String, List<NodeId>> finalReplicas) {
     /** This value is used for a history without a run. */
     public static final LoadCounts NONE = new LoadCounts(
             Measuring.WHOLE_RUN,
@@ -52,6 +54,7 @@ public record LoadCounts(
             0,
             0,
             Allowances.NONE,
+            Collections.emptyMap(),
             Collections.emptyMap());
 
     /** The loaded time is divided into this many equal slices. */

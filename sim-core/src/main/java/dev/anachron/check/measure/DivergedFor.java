@@ -8,7 +8,9 @@ import dev.anachron.check.lost.Losses;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,6 +51,9 @@ public record DivergedFor() implements Measure {
         long longestNanos = 0;
         boolean allConnected = true;
         for (Dossier part : run.parts()) {
+            if (!hasFinalRing(part, calmNanos)) {
+                return Double.NaN;
+            }
             List<List<NodeId>> groups = connectedGroups(part);
             for (List<NodeId> group : groups) {
                 longestNanos = Math.max(
@@ -61,6 +66,17 @@ public record DivergedFor() implements Measure {
             longestNanos = Math.max(longestNanos, longestByReadsNanos(run, calmNanos));
         }
         return SimTime.toMillis(longestNanos);
+    }
+
+    /** Until nodes read from the new replicas of an object, these may rightly lack it. */
+    private static boolean hasFinalRing(Dossier part, long atNanos) {
+        for (Noted noted : part.trace().events().noted(Fact.Ring.class)) {
+            if (noted.fact() instanceof Fact.Ring ring
+                    && ring.step() != Fact.Ring.Step.WRITES_TO_BOTH) {
+                return noted.atNanos() <= atNanos;
+            }
+        }
+        return part.load().replicas().equals(part.load().finalReplicas());
     }
 
     /** The honest nodes that run in the end, in groups without a cut link. */

@@ -68,10 +68,6 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
 
     /** The longest time for which only some replicas of the group had a write. */
     static long longestNanos(Dossier part, List<NodeId> group, long calmNanos) {
-        // After a change of the ring, the facts do not tell which nodes should have an object.
-        if (part.trace().events().noted(Fact.Ring.class).iterator().hasNext()) {
-            return 0;
-        }
         return new SpreadingWrites(part, group, calmNanos).follow();
     }
 
@@ -202,7 +198,7 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
 
     /** Only the oldest versions are examined, since no later one can have spread for longer. */
     private void update(String key, long nowNanos) {
-        List<NodeId> replicas = part.load().replicas().getOrDefault(key, group).stream()
+        List<NodeId> replicas = part.load().finalReplicas().getOrDefault(key, group).stream()
                 .filter(keepers::contains)
                 .toList();
         Map<Version, Long> versions = spreading.computeIfAbsent(key, _ -> new LinkedHashMap<>());

@@ -106,6 +106,7 @@ class LatencyAndStalenessTest {
                 0,
                 0,
                 Allowances.NONE,
+                Map.of(),
                 Map.of());
         Trace trace = run.trace()
                 .with(new Aftermath(
