@@ -149,6 +149,19 @@ class ConvergeWithinTest {
         assertThat(judged.measure("diverged-for")).isNaN();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            raft   | witnesses: 1
+            raft   | arbiters: 1
+            quorum | stores: 2
+            """)
+    void aNodeWithoutDataIsNotBehind(String protocol, String settings) throws Exception {
+        assertThat(absence(protocol, settings, "register", "crash: n3")
+                        .judged(1)
+                        .measure("diverged-for"))
+                .isLessThan(100);
+    }
+
     private static Judged judged(String yaml, String... sets) throws Exception {
         return Case.all(yaml, sets).getFirst().judged(1);
     }

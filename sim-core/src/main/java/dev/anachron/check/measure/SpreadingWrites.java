@@ -41,7 +41,7 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
     private final List<NodeId> group;
     private final long calmNanos;
 
-    /** The nodes of the group that ever have data. Watchers and servers in reserve have none. */
+    /** The nodes of the group that ever have data, unlike witnesses and servers in reserve. */
     private final Set<NodeId> keepers = new LinkedHashSet<>();
 
     private final Map<NodeId, ReplicaState> states = new LinkedHashMap<>();
@@ -92,8 +92,10 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
             }
             return;
         }
-        part.trace().events().noted(Fact.Apply.class).forEach(noted -> keepers.add(noted.node()));
+        // A node that knows entries to be committed and never applies one is a witness.
         part.trace().events().noted(Fact.Append.class).forEach(noted -> keepers.add(noted.node()));
+        part.trace().events().noted(Fact.Commit.class).forEach(noted -> keepers.remove(noted.node()));
+        part.trace().events().noted(Fact.Apply.class).forEach(noted -> keepers.add(noted.node()));
         keepers.retainAll(group);
         part.timeline().roles().stream()
                 .filter(role -> role.role().kind() == RoleKind.SERVICE)
