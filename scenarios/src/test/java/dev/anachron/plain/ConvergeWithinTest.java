@@ -162,6 +162,21 @@ class ConvergeWithinTest {
                 .isLessThan(100);
     }
 
+    @Test
+    void aReadThatIsOldOnPurposeIsNoDisagreement() throws Exception {
+        Judged judged = judged("""
+                duration: 4s
+                cluster: { protocol: raft, nodes: 3, settings: { closed-lag: 2s, max-staleness: 3s } }
+                clients:
+                  - { name: w, workload: register }
+                  - { name: r, workload: { register: { reads: 100% } }, consistency: bounded, routing: roaming }
+                expect: { diverged-for: "<= 1s" }
+                """);
+
+        assertThat(judged.measure("staleness.max")).isGreaterThan(1000);
+        assertThat(judged.measure("diverged-for")).isLessThan(100);
+    }
+
     private static Judged judged(String yaml, String... sets) throws Exception {
         return Case.all(yaml, sets).getFirst().judged(1);
     }

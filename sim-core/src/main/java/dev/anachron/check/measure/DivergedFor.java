@@ -23,7 +23,8 @@ import java.util.TreeSet;
 
 /**
  * The longest time after the last fault for which running, connected replicas disagreed about one
- * write. The facts of the nodes show that. Reads show it too, also for nodes that note no facts.
+ * write. The facts of the nodes show that. Only without such facts do reads count, since a read may
+ * be old on purpose.
  */
 public record DivergedFor() implements Measure {
     public static final String NAME = "diverged-for";
@@ -49,21 +50,20 @@ public record DivergedFor() implements Measure {
     public double measure(Dossier run) {
         long calmNanos = run.trace().lastEffectiveFaultNanos().orElse(0);
         long longestNanos = 0;
-        boolean allConnected = true;
         for (Dossier part : run.parts()) {
             if (!hasFinalRing(part, calmNanos)) {
                 return Double.NaN;
             }
             List<List<NodeId>> groups = connectedGroups(part);
-            for (List<NodeId> group : groups) {
-                longestNanos = Math.max(
-                        longestNanos, SpreadingWrites.longestNanos(part, group, calmNanos));
+            if (SpreadingWrites.areNoted(part)) {
+                for (List<NodeId> group : groups) {
+                    longestNanos = Math.max(
+                            longestNanos, SpreadingWrites.longestNanos(part, group, calmNanos));
+                }
+            } else if (groups.equals(List.of(part.shard().nodes()))) {
+                // With an absent node, a read may lack a write that only this node has.
+                longestNanos = Math.max(longestNanos, longestByReadsNanos(part, calmNanos));
             }
-            allConnected &= groups.equals(List.of(part.shard().nodes()));
-        }
-        // A read may lack a write that only an absent node has.
-        if (allConnected) {
-            longestNanos = Math.max(longestNanos, longestByReadsNanos(run, calmNanos));
         }
         return SimTime.toMillis(longestNanos);
     }

@@ -66,6 +66,13 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
         this.calmNanos = calmNanos;
     }
 
+    /** Whether the facts of the nodes show which writes each replica has. */
+    static boolean areNoted(Dossier part) {
+        return WriteOrder.of(part).leaderless()
+                ? !mayBeCaches(part)
+                : part.trace().events().noted(Fact.Apply.class).iterator().hasNext();
+    }
+
     /** The longest time for which only some replicas of the group had a write. */
     static long longestNanos(Dossier part, List<NodeId> group, long calmNanos) {
         return new SpreadingWrites(part, group, calmNanos).follow();
@@ -87,9 +94,7 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
 
     private void findKeepers() {
         if (order.leaderless()) {
-            if (!mayBeCaches()) {
-                keepers.addAll(group);
-            }
+            keepers.addAll(group);
             return;
         }
         // A node that knows entries to be committed and never applies one is a witness.
@@ -106,7 +111,7 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
      * A cache need not hold an object, and may hold an expired one, so only reads can show that it
      * is behind. It notes only single versions, and never their content.
      */
-    private boolean mayBeCaches() {
+    private static boolean mayBeCaches(Dossier part) {
         for (Noted noted : part.trace().events().noted(Fact.Stored.class)) {
             if (noted.fact() instanceof Fact.Stored stored
                     && (stored.content() != null
