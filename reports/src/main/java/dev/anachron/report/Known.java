@@ -72,6 +72,7 @@ public enum Known implements Subject {
     ELECTIONS("elections"),
     LEADER_CHANGES("leader-changes"),
     CONVERGED_AFTER("converged-after"),
+    DIVERGED_FOR("diverged-for"),
     STALENESS_MAX("staleness.max"),
     STALE_SHARE("stale-share"),
     ABORTS("aborts"),

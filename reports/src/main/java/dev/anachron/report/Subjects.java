@@ -40,12 +40,20 @@ public final class Subjects {
                     .orElse(subject);
         } else if (subject.isOfLostUpdates() && Findings.number(judged, Known.LOST_UPDATES) > 0) {
             return Known.LOST_UPDATES;
+        } else if (subject.is(Known.CONVERGED_AFTER) && disagreedTooLong(judged)) {
+            return Known.DIVERGED_FOR;
         }
         // Only the story of a lost write names the mechanism.
         boolean lost = subject.is(Known.NOTHING_LOST)
                 && Findings.is(judged, Known.DURABILITY, Status.INVALID)
                 && Findings.number(judged, Known.LOST_WRITES) > 0;
         return lost ? Known.LOST_WRITES : subject;
+    }
+
+    /** The key {@code converge-within} bounds two measures, and this one may fail alone. */
+    private static boolean disagreedTooLong(Judged judged) {
+        return judged.expectations().stream()
+                .anyMatch(met -> met.refuted() && Subject.of(met.expectation()).is(Known.DIVERGED_FOR));
     }
 
     /** The subject by which cards and knobs compare runs: the scenario's, or else the main variant's harm, or else a cost. */

@@ -2,10 +2,14 @@ package dev.anachron.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.Ran;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -175,6 +179,18 @@ class ConvergeWithinTest {
 
         assertThat(judged.measure("staleness.max")).isGreaterThan(1000);
         assertThat(judged.measure("diverged-for")).isLessThan(100);
+    }
+
+    @Test
+    void theAnswerNamesTheDisagreementThatMissedTheBound(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("quorum.yaml"), QUORUM);
+
+        Ran ran = Ran.of("run", file.toString(), "--no-report", "--out", folder.resolve("out").toString());
+
+        assertThat(ran.out().replaceAll("\\s+", " "))
+                .contains("at most 2s, but replicas disagreed about a write for")
+                .contains("Replicas disagreed about a write for")
+                .doesNotContain("to converge");
     }
 
     private static Judged judged(String yaml, String... sets) throws Exception {

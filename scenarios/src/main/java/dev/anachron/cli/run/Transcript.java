@@ -20,6 +20,7 @@ import dev.anachron.report.BlameText;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Known;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Judged.Met;
@@ -393,6 +394,10 @@ public record Transcript(Terminal terminal, Layout layout) {
         String subject = met.expectation().subject();
         if (met.expectation().demand().aboutNumber()) {
             boolean nothing = Double.isNaN(judged.measure(subject));
+            // Most authors wrote converge-within, and do not know this measure's name.
+            if (!nothing && Subject.named(subject).is(Known.DIVERGED_FOR)) {
+                return "replicas disagreed about a write for " + Judgement.shown(judged, met);
+            }
             return (nothing ? "there is " : "it is ")
                     + Judgement.shown(judged, met)
                     + Outcome.whose(judged, Subject.named(subject));

@@ -74,7 +74,7 @@ public record MeasureWords(String noun, String singular, String clause) {
         addAmount("ok-fraction", "success rate", "# of requests succeeded");
         addAmount("ok-fraction.min", "success rate of the worst kind of request", "");
         addAmount("throughput", "throughput", "");
-        addAmount("converged-after", "time to converge", "");
+        addAmount("converged-after", "time to recover", "");
         addAmount("diverged-for", "time of disagreement", "replicas disagreed about a write for #");
         addAmount("behind-for", "time behind", "a node stayed behind for #");
         addAmount("stale-share", "share of stale reads", "# of reads were stale");
