@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Follows each write after the last fault, from the first replica of a group that has it to the
  * last one. A replica also has a write if it has one that replaces it. A log counts as one object,
- * whose version is the last applied entry. Two primaries of one epoch give different entries the same
- * version, so the contents of entries are compared, too.
+ * whose version is the last applied entry. Two primaries of one epoch give different entries the
+ * same version, so the contents of entries are compared, too.
  */
 final class SpreadingWrites implements ClusterTimeline.Observer {
     private static final String LOG = "";
@@ -154,7 +154,9 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
     private void apply(NodeId node, Fact.Apply apply) {
         Version entry = apply.entry();
         applied.put(node, entry);
-        entries.computeIfAbsent(node, _ -> new ByPosition<>()).put(entry.position(), apply);
+        if (entry.position() > 0) {
+            entries.computeIfAbsent(node, _ -> new ByPosition<>()).put(entry.position(), apply);
+        }
         if (contentsDiffer(entry)) {
             ambiguous.add(entry);
         }
