@@ -53,7 +53,8 @@ public final class Subjects {
     /** The key {@code converge-within} bounds two measures, and this one may fail alone. */
     private static boolean disagreedTooLong(Judged judged) {
         return judged.expectations().stream()
-                .anyMatch(met -> met.refuted() && Subject.of(met.expectation()).is(Known.DIVERGED_FOR));
+                .anyMatch(met ->
+                        met.refuted() && Subject.of(met.expectation()).is(Known.DIVERGED_FOR));
     }
 
     /** The subject by which cards and knobs compare runs: the scenario's, or else the main variant's harm, or else a cost. */

@@ -185,7 +185,12 @@ class ConvergeWithinTest {
     void theAnswerNamesTheDisagreementThatMissedTheBound(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("quorum.yaml"), QUORUM);
 
-        Ran ran = Ran.of("run", file.toString(), "--no-report", "--out", folder.resolve("out").toString());
+        Ran ran = Ran.of(
+                "run",
+                file.toString(),
+                "--no-report",
+                "--out",
+                folder.resolve("out").toString());
 
         assertThat(ran.out().replaceAll("\\s+", " "))
                 .contains("at most 2s, but replicas disagreed about a write for")

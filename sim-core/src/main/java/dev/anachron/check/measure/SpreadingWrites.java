@@ -1,6 +1,5 @@
 package dev.anachron.check.measure;
 
-import dev.anachron.trace.ByPosition;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
@@ -12,6 +11,7 @@ import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.order.WriteOrder.Write;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
+import dev.anachron.trace.ByPosition;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -99,7 +99,10 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
         }
         // A node that knows entries to be committed and never applies one is a witness.
         part.trace().events().noted(Fact.Append.class).forEach(noted -> keepers.add(noted.node()));
-        part.trace().events().noted(Fact.Commit.class).forEach(noted -> keepers.remove(noted.node()));
+        part.trace()
+                .events()
+                .noted(Fact.Commit.class)
+                .forEach(noted -> keepers.remove(noted.node()));
         part.trace().events().noted(Fact.Apply.class).forEach(noted -> keepers.add(noted.node()));
         keepers.retainAll(group);
         part.timeline().roles().stream()
@@ -199,7 +202,8 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
             part.history().byKey().keySet().forEach(key -> update(key, nowNanos));
         } else {
             // Logs may end with the same entry, and still differ before it.
-            Map<Version, Long> versions = spreading.computeIfAbsent(LOG, _ -> new LinkedHashMap<>());
+            Map<Version, Long> versions =
+                    spreading.computeIfAbsent(LOG, _ -> new LinkedHashMap<>());
             ambiguous.forEach(entry -> versions.putIfAbsent(entry, nowNanos));
             update(LOG, nowNanos);
         }
