@@ -4,6 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Causes;
+import dev.anachron.load.section.DefaultTimeouts;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
@@ -62,9 +63,12 @@ record CauseAuditor(Judged judged, Finding finding) {
                         .mapToObj(setup.faults()::get)
                         .toList(),
                 setup.finalReads(),
-                setup.measuring());
+                setup.measuring(),
+                setup.grown());
         Judged other = Judgement.check(List.of(new Simulated(
-                        judged.variant(), Simulation.run(fewer, judged.run().seed()))))
+                        judged.variant(),
+                        Simulation.run(
+                                DefaultTimeouts.refitted(fewer), judged.run().seed()))))
                 .get(0);
         return Stream.concat(other.findings().stream(), other.limits().stream())
                 .filter(one -> one.checker().equals(finding.checker())

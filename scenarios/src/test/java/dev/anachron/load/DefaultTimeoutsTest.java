@@ -97,6 +97,40 @@ class DefaultTimeoutsTest {
                 .isEqualTo(history(SCENARIO.formatted(cluster, "latency: 151ms", "sees: all", "")));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            protocol: raft, nodes: 3   | latency: 1ms   | count: 2
+            protocol: raft, nodes: 3   | latency: 200ms | count: 2, sees: round-robin
+            protocol: raft, nodes: 3, settings: { election-timeout: 3003ms..6006ms } | latency: 1ms | timeout: 12012ms
+            protocol: raft, nodes: 3, versions: { new: { settings: { pre-vote: true } } } | latency: 1ms | sees: all
+            protocol: paxos, nodes: 3, settings: { proposers: all } | latency: 15ms | sees: all
+            protocol: quorum, nodes: 3 | latency: 1ms   | consistency: all
+            """)
+    void aRerunWithoutALastingDelayHasTheTimeoutsOfAFileWithoutIt(
+            String cluster, String network, String client) throws Exception {
+        String delay = "faults: [{ at: 0s, delay: { by: 2s, from: n3 } }]";
+        Setup delayed = setup(SCENARIO.formatted(cluster, network, client, delay));
+        Setup rerun = DefaultTimeouts.refitted(delayed.with(List.of()));
+        Setup plain = setup(SCENARIO.formatted(cluster, network, client, ""));
+        assertThat(rerun.cluster()).isEqualTo(plain.cluster());
+        assertThat(rerun.clients()).isEqualTo(plain.clients());
+    }
+
+    @Test
+    void aStoryTellsWhatHappensWithoutALastingDelay() throws Exception {
+        String yaml = """
+                duration: 4s
+                cluster: { protocol: raft, nodes: 3 }
+                clients: [{ name: c, workload: register }]
+                faults: [{ at: 0s, delay: { by: 2s, from: n3 } }]
+                expect: { availability: "> 50%" }
+                """;
+        Path file = Files.writeString(folder.resolve("s.yaml"), yaml);
+        String out = folder.resolve("out").toString();
+        assertThat(Ran.of("run", file.toString(), "--no-report", "--out", out).out())
+                .containsIgnoringWhitespaces("the delay at 0.000 s: clients were served 100 %");
+    }
+
     /** Pictures and lessons repeat the beginning of a run. */
     @Test
     void aShortDelayIsNoDistanceInARunThatIsCutShort() throws Exception {

@@ -119,7 +119,8 @@ final class NodeStates {
                 setup.script(),
                 setup.faults(),
                 setup.finalReads(),
-                setup.measuring());
+                setup.measuring(),
+                setup.grown());
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {

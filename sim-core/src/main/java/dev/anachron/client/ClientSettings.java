@@ -75,6 +75,13 @@ public record ClientSettings(
                 active);
     }
 
+    /** This client with another timeout. If it does not retry before its timeout, that stays so. */
+    public ClientSettings timingOutAfter(long nanos) {
+        long retry = retryNanos == timeoutNanos ? nanos : retryNanos;
+        return new ClientSettings(
+                id, sees, pace, levels, policy, rules, retry, nanos, insistence, active);
+    }
+
     /** This client with a workload that ends at this moment, or sooner. */
     public ClientSettings endingBy(long nanos) {
         return nanos >= active.untilNanos()

@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param faults the faults
  * @param finalReads the healing and the reads with which the run ends
  * @param measuring how the run is measured
+ * @param grown the timeouts of the cluster and its clients that follow from the distances
  */
 public record Setup(
         long durationNanos,
@@ -59,7 +60,8 @@ public record Setup(
         List<ScriptStep> script,
         List<PlannedFault> faults,
         FinalReads finalReads,
-        Measuring measuring) {
+        Measuring measuring,
+        GrownTimeouts grown) {
 
     /** A set-up without final reads, whose whole run is measured. */
     public Setup(
@@ -77,7 +79,8 @@ public record Setup(
                 script,
                 faults,
                 FinalReads.NONE,
-                Measuring.WHOLE_RUN);
+                Measuring.WHOLE_RUN,
+                GrownTimeouts.NONE);
     }
 
     public Setup {
@@ -88,7 +91,8 @@ public record Setup(
 
     /** This set-up with another duration. */
     public Setup lasting(long nanos) {
-        return new Setup(nanos, cluster, network, clients, script, faults, finalReads, measuring);
+        return new Setup(
+                nanos, cluster, network, clients, script, faults, finalReads, measuring, grown);
     }
 
     /** Whether the run has final reads. */
@@ -99,13 +103,35 @@ public record Setup(
     /** This set-up, measured in another way. */
     public Setup with(Measuring other) {
         return new Setup(
-                durationNanos, cluster, network, clients, script, faults, finalReads, other);
+                durationNanos, cluster, network, clients, script, faults, finalReads, other, grown);
     }
 
     /** This set-up with other faults. */
     public Setup with(List<PlannedFault> others) {
         return new Setup(
-                durationNanos, cluster, network, clients, script, others, finalReads, measuring);
+                durationNanos,
+                cluster,
+                network,
+                clients,
+                script,
+                others,
+                finalReads,
+                measuring,
+                grown);
+    }
+
+    /** This set-up with other settings of its nodes and clients. */
+    public Setup with(Cluster nodes, List<ClientPlan> plans, GrownTimeouts timeouts) {
+        return new Setup(
+                durationNanos,
+                nodes,
+                network,
+                plans,
+                script,
+                faults,
+                finalReads,
+                measuring,
+                timeouts);
     }
 
     /** This set-up with only the faults that have these indexes. They keep their random choices. */

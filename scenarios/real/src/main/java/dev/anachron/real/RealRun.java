@@ -140,7 +140,8 @@ final class RealRun implements Observer {
                         .filter(fault -> !Counterparts.choosesLeader(fault, plan))
                         .toList(),
                 setup.finalReads(),
-                setup.measuring());
+                setup.measuring(),
+                setup.grown());
     }
 
     private Fact.Role role(NodeId node) {

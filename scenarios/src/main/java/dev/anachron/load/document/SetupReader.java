@@ -1,6 +1,7 @@
 package dev.anachron.load.document;
 
 import dev.anachron.base.Measuring;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
@@ -33,6 +34,7 @@ import dev.anachron.protocol.Protocols;
 import dev.anachron.report.NoStorms;
 import dev.anachron.scenario.Caption;
 import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.GrownTimeouts;
 import dev.anachron.scenario.Scenario.Published;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
@@ -130,25 +132,28 @@ public final class SetupReader {
             return null;
         }
         Setup setup = new Setup(
-                duration, cluster, network, clients, script, faults, finalReads, measuring);
+                duration,
+                cluster,
+                network,
+                clients,
+                script,
+                faults,
+                finalReads,
+                measuring,
+                GrownTimeouts.NONE);
         usesLogs = setup.usesLogs();
         if (!problems.isEmpty()) { // distances and quorums mean nothing in an invalid scenario
             return setup;
         }
         networkReader.refuseUnplaced(tree.section("network"), setup);
         DefaultTimeouts timeouts = new DefaultTimeouts(setup);
-        Map<String, Long> grown = timeouts.ofClients(parties);
-        return new Setup(
-                duration,
-                timeouts.fitted(tree.section("cluster")),
-                network,
-                grown.isEmpty()
-                        ? clients
-                        : clientsAgain(cluster, grown, top, parties, new Problems()),
-                script,
-                faults,
-                finalReads,
-                measuring);
+        Cluster fitted = timeouts.fitted(tree.section("cluster"));
+        Map<NodeId, String> groups = parties.groupByClient();
+        Map<String, Long> grown = timeouts.ofClients(groups);
+        List<ClientPlan> plans = grown.isEmpty()
+                ? clients
+                : clientsAgain(cluster, grown, top, parties, new Problems());
+        return setup.with(fitted, plans, timeouts.grown(fitted, plans, groups));
     }
 
     private List<ClientPlan> clientsAgain(

@@ -3,6 +3,7 @@ package dev.anachron.load.section;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.client.ClientSettings;
 import dev.anachron.load.section.AwaitedNodes.Use;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
@@ -11,6 +12,7 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.protocol.paxos.PaxosProtocol;
 import dev.anachron.protocol.pbft.PbftProtocol;
 import dev.anachron.scenario.Distances;
+import dev.anachron.scenario.GrownTimeouts;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
@@ -22,9 +24,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -124,14 +129,10 @@ public final class DefaultTimeouts {
     }
 
     /** The default timeouts that are longer than {@link #CLIENT_NANOS}, by the name of the client or its group. */
-    public Map<String, Long> ofClients(Parties parties) {
-        Map<String, String> groups = new TreeMap<>();
-        parties.groups()
-                .forEach((group, members) -> members.forEach(member -> groups.put(member, group)));
+    public Map<String, Long> ofClients(Map<NodeId, String> groups) {
         Map<String, List<ClientPlan>> plans = new TreeMap<>();
         for (ClientPlan plan : setup.clients()) {
-            String name = plan.settings().id().name();
-            plans.computeIfAbsent(groups.getOrDefault(name, name), _ -> new ArrayList<>())
+            plans.computeIfAbsent(groupOf(plan, groups), _ -> new ArrayList<>())
                     .add(plan);
         }
         Map<List<Use>, Long> stepNanos = new LinkedHashMap<>();
@@ -143,6 +144,11 @@ public final class DefaultTimeouts {
             }
         });
         return longer;
+    }
+
+    private static String groupOf(ClientPlan plan, Map<NodeId, String> groups) {
+        NodeId id = plan.settings().id();
+        return groups.getOrDefault(id, id.name());
     }
 
     /** A request may be redirected once, and its node may then need several steps with the others. A third round trip leaves room for the spread. */
@@ -188,11 +194,83 @@ public final class DefaultTimeouts {
 
     /** The cluster with longer timeouts, except those that its section or its system's profile sets. */
     public Cluster fitted(Tree.Mapping written) {
+        return withSettings(
+                cluster,
+                whole -> fitted(whole, key -> isSet(key, written)),
+                (name, version) -> {
+                    Tree.Mapping own = written.section("versions").section(name);
+                    return fitted(version, key -> isSet(key, written) || isSet(key, own));
+                });
+    }
+
+    /** Names the timeouts in which this cluster and these clients differ from the set-up. */
+    public GrownTimeouts grown(Cluster fitted, List<ClientPlan> plans, Map<NodeId, String> groups) {
+        SortedMap<String, List<String>> versions = new TreeMap<>();
+        fitted.versions().forEach((name, version) -> {
+            Version before = Objects.requireNonNull(cluster.versions().get(name));
+            versions.put(name, differing(fitted.as(version), before.settings()));
+        });
+        SortedMap<NodeId, String> clients = new TreeMap<>();
+        for (int i = 0; i < plans.size(); i++) {
+            ClientSettings after = plans.get(i).settings();
+            if (after.timeoutNanos() != setup.clients().get(i).settings().timeoutNanos()) {
+                clients.put(after.id(), groupOf(plans.get(i), groups));
+            }
+        }
+        return new GrownTimeouts(differing(fitted, cluster.settings()), versions, clients);
+    }
+
+    private static List<String> differing(Cluster version, Settings before) {
+        return version.protocol().settings().stream()
+                .filter(DefaultTimeouts::isScalable)
+                .map(Setting::name)
+                .filter(name -> !before.agree(version.settings(), name))
+                .toList();
+    }
+
+    /** The set-up after it has lost a lasting delay, with the timeouts that a file without that delay gets. */
+    public static Setup refitted(Setup setup) {
+        GrownTimeouts grown = setup.grown();
+        Cluster usual = withSettings(
+                setup.cluster(),
+                whole -> reset(whole, grown.settings()),
+                (name, version) -> reset(version, grown.inVersion(name)));
+        DefaultTimeouts timeouts = new DefaultTimeouts(setup.with(usual, setup.clients(), grown));
+        Cluster fitted = withSettings(
+                usual,
+                whole -> timeouts.fitted(whole, key -> !grown.settings().contains(key)),
+                (name, version) -> timeouts.fitted(
+                        version, key -> !grown.inVersion(name).contains(key)));
+        Map<String, Long> longer = timeouts.ofClients(grown.clients());
+        List<ClientPlan> plans = new ArrayList<>();
+        for (ClientPlan plan : setup.clients()) {
+            String group = grown.clients().get(plan.settings().id());
+            ClientSettings settings = group == null
+                    ? plan.settings()
+                    : plan.settings().timingOutAfter(longer.getOrDefault(group, CLIENT_NANOS));
+            plans.add(new ClientPlan(
+                    settings, plan.workload(), plan.workloadSettings(), plan.region()));
+        }
+        return setup.with(fitted, plans, grown);
+    }
+
+    private static Settings reset(Cluster version, List<String> names) {
+        Settings settings = version.settings();
+        for (Setting setting : version.protocol().settings()) {
+            if (names.contains(setting.name())) {
+                settings = settings.with(setting.name(), lengthened(setting, usual(setting), 0));
+            }
+        }
+        return settings;
+    }
+
+    private static Cluster withSettings(
+            Cluster cluster,
+            Function<Cluster, Settings> ofWhole,
+            BiFunction<String, Cluster, Settings> ofVersion) {
         SortedMap<String, Version> versions = new TreeMap<>();
         cluster.versions().forEach((name, version) -> {
-            Tree.Mapping versionKeys = written.section("versions").section(name);
-            Settings settings = fitted(
-                    cluster.as(version), key -> isSet(key, written) || isSet(key, versionKeys));
+            Settings settings = ofVersion.apply(name, cluster.as(version));
             versions.put(name, new Version(version.protocol(), settings, version.nodes()));
         });
         return new Cluster(
@@ -200,7 +278,7 @@ public final class DefaultTimeouts {
                 cluster.nodes(),
                 cluster.regions(),
                 cluster.shards(),
-                fitted(cluster, key -> isSet(key, written)),
+                ofWhole.apply(cluster),
                 cluster.clocks(),
                 cluster.work(),
                 versions);

@@ -89,4 +89,11 @@ public record Parties(
     public static List<NodeId> ids(List<String> names) {
         return names.stream().map(NodeId::new).toList();
     }
+
+    /** The group of each client that is a member of one. */
+    public Map<NodeId, String> groupByClient() {
+        Map<NodeId, String> byClient = new TreeMap<>();
+        groups.forEach((group, members) -> ids(members).forEach(id -> byClient.put(id, group)));
+        return byClient;
+    }
 }

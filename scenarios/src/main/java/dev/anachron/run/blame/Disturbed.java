@@ -1,11 +1,13 @@
 package dev.anachron.run.blame;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.load.section.DefaultTimeouts;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClockError;
 import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.scenario.Setup.PlannedFault;
 
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -64,8 +66,7 @@ record Disturbed(Setup setup, List<Integer> faults, List<NodeId> clocks) {
                         (node, error) -> new ClockError(0, 0, error.uncertaintyNanos()));
             }
         }
-        return new Setup(
-                setup.durationNanos(),
+        Setup rerun = fewer.with(
                 new Cluster(
                         cluster.protocol(),
                         cluster.nodes(),
@@ -75,11 +76,14 @@ record Disturbed(Setup setup, List<Integer> faults, List<NodeId> clocks) {
                         errors,
                         cluster.work(),
                         cluster.versions()),
-                setup.network(),
                 setup.clients(),
-                setup.script(),
-                fewer.faults(),
-                setup.finalReads(),
-                setup.measuring());
+                setup.grown());
+        return lastingDelays(rerun) < lastingDelays(setup)
+                ? DefaultTimeouts.refitted(rerun)
+                : rerun;
+    }
+
+    private static long lastingDelays(Setup setup) {
+        return setup.faults().stream().filter(PlannedFault::isLastingDelay).count();
     }
 }

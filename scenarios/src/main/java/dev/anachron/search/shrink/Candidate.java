@@ -117,7 +117,8 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
                             .toList(),
                     faults,
                     setup.finalReads(),
-                    setup.measuring());
+                    setup.measuring(),
+                    setup.grown());
         });
     }
 
