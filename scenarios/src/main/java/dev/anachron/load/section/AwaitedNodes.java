@@ -37,13 +37,26 @@ final class AwaitedNodes {
     private final Settings settings;
     private final Distances distances;
     private final Set<Class<? extends Command>> commands;
+    private final Peers peers;
+
+    /** The nodes from which a node hears if it needs only some answers. */
+    enum Peers {
+        NEAREST,
+        /** The nearest ones may have failed. */
+        ANY
+    }
 
     /** @param commands the kinds of commands that the clients send */
-    AwaitedNodes(Cluster cluster, Distances distances, Set<Class<? extends Command>> commands) {
+    AwaitedNodes(
+            Cluster cluster,
+            Distances distances,
+            Set<Class<? extends Command>> commands,
+            Peers peers) {
         this.cluster = cluster;
         this.settings = cluster.settings();
         this.distances = distances;
         this.commands = commands;
+        this.peers = peers;
     }
 
     /** A level at which a client reads, or else writes. */
@@ -65,8 +78,7 @@ final class AwaitedNodes {
                 List<NodeId> voters = withoutLast(nodes, "learners");
                 yield Math.max(majorityNanos(first, first), majorityNanos(voters, voters));
             }
-            case PbftProtocol _ ->
-                distances.toNearestNanos(nodes, nodes.size() - (nodes.size() - 1) / 3, nodes);
+            case PbftProtocol _ -> answersNanos(nodes, nodes.size() - (nodes.size() - 1) / 3, nodes);
             case PrimaryBackupProtocol _ ->
                 switch (settings.choice("failover")) {
                     case "majority" -> majorityNanos(nodes, nodes);
@@ -125,7 +137,7 @@ final class AwaitedNodes {
         };
         return settings.flag("local-reads")
                 ? distances.farthestNanos(copies, copies)
-                : distances.toNearestNanos(copies, 1 + backups, copies);
+                : answersNanos(copies, 1 + backups, copies);
     }
 
     /** Adds the levels at which a coordinator reads before a change, repairs a read, or runs Paxos. */
@@ -160,11 +172,18 @@ final class AwaitedNodes {
         }
         // The nearest stores may be just those that hold no replica of an object.
         int others = Math.max(0, stores.size() - QuorumProtocol.replicaCount(deployment));
-        return distances.toNearestNanos(nodes, others + size.getAsInt(), stores);
+        return answersNanos(nodes, others + size.getAsInt(), stores);
     }
 
     private long majorityNanos(List<NodeId> from, List<NodeId> voters) {
-        return distances.toNearestNanos(from, voters.size() / 2 + 1, voters);
+        return answersNanos(from, voters.size() / 2 + 1, voters);
+    }
+
+    /** The longest time that a node of the first list waits for this many answers, its own included. */
+    private long answersNanos(List<NodeId> from, int count, List<NodeId> others) {
+        return peers == Peers.ANY && count > 1
+                ? distances.farthestNanos(from, others)
+                : distances.toNearestNanos(from, count, others);
     }
 
     private long inSlowestShard(ToLongFunction<Shard> nanos) {

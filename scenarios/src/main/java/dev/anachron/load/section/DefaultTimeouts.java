@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
+import dev.anachron.load.section.AwaitedNodes.Peers;
 import dev.anachron.load.section.AwaitedNodes.Use;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
@@ -74,8 +75,14 @@ public final class DefaultTimeouts {
     private final Cluster cluster;
     private final Distances distances;
     private final Set<Class<? extends Command>> commands;
+    private final Peers peers;
 
     public DefaultTimeouts(Setup setup) {
+        this(setup, Peers.NEAREST);
+    }
+
+    private DefaultTimeouts(Setup setup, Peers peers) {
+        this.peers = peers;
         this.setup = setup;
         this.cluster = setup.cluster();
         this.distances = new Distances(setup, type -> !BACKGROUND_MESSAGES.contains(type));
@@ -189,7 +196,7 @@ public final class DefaultTimeouts {
     }
 
     private AwaitedNodes awaited(Cluster version) {
-        return new AwaitedNodes(version, distances, commands);
+        return new AwaitedNodes(version, distances, commands, peers);
     }
 
     /** The cluster with longer timeouts, except those that its section or its system's profile sets. */
@@ -208,7 +215,7 @@ public final class DefaultTimeouts {
         SortedMap<String, List<String>> versions = new TreeMap<>();
         fitted.versions().forEach((name, version) -> {
             Version before = Objects.requireNonNull(cluster.versions().get(name));
-            versions.put(name, differing(fitted.as(version), before.settings()));
+            versions.put(name, names(fitted.as(version), before.settings()));
         });
         SortedMap<NodeId, String> clients = new TreeMap<>();
         for (int i = 0; i < plans.size(); i++) {
@@ -217,14 +224,17 @@ public final class DefaultTimeouts {
                 clients.put(after.id(), groupOf(plans.get(i), groups));
             }
         }
-        return new GrownTimeouts(differing(fitted, cluster.settings()), versions, clients);
+        return new GrownTimeouts(names(fitted, cluster.settings()), versions, clients);
     }
 
-    private static List<String> differing(Cluster version, Settings before) {
+    private static List<String> names(Cluster version, Settings before) {
+        return differing(version, before).stream().map(Setting::name).toList();
+    }
+
+    private static List<Setting> differing(Cluster version, Settings before) {
         return version.protocol().settings().stream()
                 .filter(DefaultTimeouts::isScalable)
-                .map(Setting::name)
-                .filter(name -> !before.agree(version.settings(), name))
+                .filter(setting -> !before.agree(version.settings(), setting.name()))
                 .toList();
     }
 
@@ -252,6 +262,44 @@ public final class DefaultTimeouts {
                     settings, plan.workload(), plan.workloadSettings(), plan.region()));
         }
         return setup.with(fitted, plans, grown);
+    }
+
+    /**
+     * The default timeouts that must be longer if any nodes may fail, so that the others need their
+     * farthest peers. Each value is YAML, and its key is its path in the scenario.
+     *
+     * @param resolved the scenario of the set-up, with a system's profile in place of its name
+     */
+    public static Map<String, String> forAnyFailures(Setup setup, Tree.Mapping resolved) {
+        DefaultTimeouts timeouts = new DefaultTimeouts(setup, Peers.ANY);
+        Cluster fitted = timeouts.fitted(resolved.section("cluster"));
+        Map<String, String> longer = new TreeMap<>();
+        longer.putAll(texts("cluster", fitted, setup.cluster().settings()));
+        fitted.versions().forEach((name, version) -> {
+            Version before = Objects.requireNonNull(setup.cluster().versions().get(name));
+            longer.putAll(texts("cluster.versions." + name, fitted.as(version), before.settings()));
+        });
+        Map<String, Long> ofClients = timeouts.ofClients(Map.of());
+        for (Tree.Mapping client : resolved.maps("clients")) {
+            ClientPlan plan = UnusedSettings.plan(client, setup);
+            if (plan != null && !plan.hasSession() && client.value("timeout") == null) {
+                long nanos = ofClients.getOrDefault(plan.settings().id().name(), CLIENT_NANOS);
+                if (nanos > plan.settings().timeoutNanos()) {
+                    longer.put(
+                            "clients." + client.text("name") + ".timeout",
+                            Quantities.durationText(nanos));
+                }
+            }
+        }
+        return longer;
+    }
+
+    private static Map<String, String> texts(String owner, Cluster version, Settings before) {
+        Map<String, String> texts = new TreeMap<>();
+        for (Setting setting : differing(version, before)) {
+            texts.put(owner + ".settings." + setting.name(), text(setting, version.settings()));
+        }
+        return texts;
     }
 
     private static Settings reset(Cluster version, List<String> names) {

@@ -19,11 +19,13 @@ import dev.anachron.load.SingleClients;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.ClusterReader;
+import dev.anachron.load.section.DefaultTimeouts;
 import dev.anachron.load.section.ExpectReader;
 import dev.anachron.load.section.FinalReadsReader;
 import dev.anachron.load.section.Parties;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
+import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
@@ -137,7 +139,9 @@ final class Subject {
         for (String key : DROPPED) {
             bare = bare.without(key);
         }
-        this.draft = Load.prepared(bare.without(FinalReadsReader.KEY).without("script"), scope);
+        EditableScenario prepared =
+                Load.prepared(bare.without(FinalReadsReader.KEY).without("script"), scope);
+        this.draft = scope.judges(Scope.LIVENESS) ? readyForAnyFailures(prepared) : prepared;
         this.calm = read(draft);
         Tree system = draft.at("cluster." + SystemInPlace.KEY);
         this.hasRefusals = system != null
@@ -172,9 +176,29 @@ final class Subject {
         }
     }
 
+    /**
+     * A hunt may crash just the nodes that are near, and still demands that the others serve. The
+     * longer timeouts for that are written into the scenario, so that a finding has them, too.
+     */
+    private static EditableScenario readyForAnyFailures(EditableScenario draft) {
+        VariantContent content = content(draft);
+        Map<String, String> longer = DefaultTimeouts.forAnyFailures(
+                Objects.requireNonNull(content.setup()), content.resolved().tree());
+        EditableScenario ready = draft;
+        for (Map.Entry<String, String> timeout : longer.entrySet()) {
+            EditableScenario changed = ready.with(timeout.getKey(), timeout.getValue());
+            ready = changed.setup().isPresent() ? changed : ready; // a system may refuse a key
+        }
+        return ready;
+    }
+
     private static Setup read(EditableScenario draft) {
+        return Objects.requireNonNull(content(draft).setup());
+    }
+
+    private static VariantContent content(EditableScenario draft) {
         try {
-            return Objects.requireNonNull(draft.content(ScenarioReader.SEED).setup());
+            return draft.content(ScenarioReader.SEED);
         } catch (InvalidScenarioException e) {
             throw new UnhuntableException("the scenario cannot be changed like that: "
                     + e.problems().getFirst().text());

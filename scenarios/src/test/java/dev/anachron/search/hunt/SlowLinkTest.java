@@ -1,0 +1,55 @@
+package dev.anachron.search.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.EditableScenario;
+import dev.anachron.scenario.Setup;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+
+/** A hunt gives a correct cluster the time to serve over a slow link, once near nodes have failed. */
+class SlowLinkTest {
+    private static final String SCENARIO = """
+            duration: 60s
+            cluster: { nodes: 3, %s }
+            clients: [{ name: c, count: 2, workload: register, rate: 1/s }]
+            network: { links: { n1-n3: %s } }
+            """;
+
+    private static Subject subject(String cluster, String latency) {
+        return new Subject(
+                EditableScenario.of(SCENARIO.formatted(cluster, latency)),
+                Scope.of(List.of(Scope.LIVENESS)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos", "zab", "quorum"})
+    void theTwoFarNodesServeAlone(String protocol) {
+        Setup setup = subject("protocol: " + protocol, "600ms")
+                .draft
+                .with("faults", "[{ at: 0s, crash: n2 }]")
+                .setup()
+                .orElseThrow();
+        assertThat(Simulation.run(setup, 1).history().operations())
+                .anyMatch(operation -> operation.ok()
+                        && !operation.command().readsOnly()
+                        && operation.returnedNanos() > SimTime.seconds(30));
+    }
+
+    @Test
+    void onlyDefaultsThatAreTooShortChange() {
+        String path = "cluster.settings.election-timeout";
+        Subject slow = subject("protocol: raft", "400ms");
+        assertThat(slow.draft.text(path)).isEqualTo("1200ms..2400ms");
+        assertThat(slow.withoutFaults.text(path)).isEmpty();
+        assertThat(subject("protocol: raft", "4ms").draft.yaml()).doesNotContain("timeout");
+        String written = "protocol: raft, settings: { election-timeout: 100ms..200ms }";
+        assertThat(subject(written, "400ms").draft.text(path)).isEqualTo("100ms..200ms");
+    }
+}
