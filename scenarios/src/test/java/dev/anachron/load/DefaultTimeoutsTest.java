@@ -39,6 +39,8 @@ class DefaultTimeoutsTest {
             protocol: raft, nodes: 2           | latency: 1s, links: { n1-n2: 1ms }, clients: 1ms | sees: all | 1000 |
             protocol: raft, nodes: 5, settings: { members: 2 } | links: { n1-n2: 100ms } | sees: all | 1000 | election-timeout 300ms..600ms
             protocol: raft, nodes: 5, settings: { forward: relay } | links: { n4-n5: 1s } | sees: all | 8004 |
+            protocol: raft, nodes: 3, settings: { learners: 1 } | links: { n1-n3: 600ms, n2-n3: 600ms } | consistency: { reads: quorum } | 4804 |
+            protocol: raft, nodes: 3, settings: { learners: 1 } | links: { n1-n3: 600ms, n2-n3: 600ms } | consistency: eventual | 1000 |
             protocol: paxos, nodes: 5          | links: { n4-n5: 1s }                  | sees: all | 1000 |
             protocol: pbft, nodes: 4           | links: { n3-n4: 1s }                  | sees: all | 1000 |
             protocol: pbft, nodes: 4           | links: { n2-n4: 100ms, n3-n4: 100ms } | sees: all | 1000 | timeout 500ms
@@ -154,6 +156,7 @@ class DefaultTimeoutsTest {
             protocol: quorum, nodes: 3 | links: { n1-n3: 600ms, n2-n3: 600ms } | sees: n1 | faults: [{ at: 3s, crash: n2 }];expect: { requests.timed-out: "= 0" }
             protocol: primary-backup, nodes: 3 | links: { n1-n3: 600ms } | sees: all | expect: { requests.timed-out: "= 0", elections: "= 1" }
             protocol: primary-backup, nodes: 3, settings: { replication: sync } | links: { n1-n3: 600ms } | sees: all | expect: { requests.timed-out: "= 0", elections: "= 1" }
+            protocol: raft, nodes: 4, settings: { learners: 1 } | regions: { eu: [n1, n2, n3], au: [n4, c] }, between: { eu-au: 600ms } | sees: n4, consistency: { reads: quorum } | expect: { latency.read.p50: "< 1300ms" }
             protocol: primary-backup, nodes: 3 | latency: 600ms | sees: [n2, n1] | expect: { requests.timed-out: "= 0" }
             """)
     void theStoreWorksWithThem(String cluster, String network, String client, String rest)

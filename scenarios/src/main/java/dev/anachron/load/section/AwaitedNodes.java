@@ -63,6 +63,8 @@ final class AwaitedNodes {
     record Use(ConsistencyLevel level, boolean reads) {
         /** The level at which a majority answers. */
         static final Use MAJORITY = new Use(ConsistencyLevel.SERIAL, false);
+
+        static final Use QUORUM_READ = new Use(ConsistencyLevel.QUORUM, true);
     }
 
     /** The round trip of the voter whose nearest majority is farthest away. */
@@ -116,6 +118,11 @@ final class AwaitedNodes {
                         .mapToLong(use -> quorumNanos(cluster.deployment(shard), use))
                         .reduce(0, Math::max);
             case PrimaryBackupProtocol _ -> backupsNanos(withoutLast(nodes, "watchers"));
+            case RaftProtocol _
+            when !mayNeedAnyNode(shard) && uses.contains(Use.QUORUM_READ) ->
+                // Any node answers such a read, also a learner, once it has heard from the voters.
+                Math.max(
+                        electionNanos(nodes), majorityNanos(nodes, withoutLast(nodes, "learners")));
             case RaftProtocol _, PaxosProtocol _, PbftProtocol _
             when !mayNeedAnyNode(shard) -> electionNanos(nodes);
             default -> distances.farthestNanos(nodes, nodes);
