@@ -43,9 +43,9 @@ class AsMeantTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            protocol: raft, nodes: 3           | latency: 160ms | routing: nearest | measure: { from: 6s };expect: { requests.timed-out: "= 0", elections: "= 1" }
-            protocol: paxos, nodes: 3          | latency: 160ms | routing: nearest | measure: { from: 6s };expect: { requests.timed-out: "= 0", elections: "= 1" }
-            protocol: zab, nodes: 3            | latency: 300ms | routing: nearest | measure: { from: 6s };expect: { requests.timed-out: "= 0", elections: "= 1" }
+            protocol: raft, nodes: 3           | latency: 160ms | routing: nearest | expect: { requests.timed-out: "= 0", elections: "= 1" }
+            protocol: paxos, nodes: 3          | latency: 160ms | routing: nearest | expect: { requests.timed-out: "= 0", elections: "= 1" }
+            protocol: zab, nodes: 3            | latency: 300ms | routing: nearest | expect: { requests.timed-out: "= 0", elections: "= 1" }
             protocol: pbft, nodes: 4           | latency: 95ms  | routing: nearest | expect: { requests.timed-out: "= 0", elections: "= 1" }
             protocol: primary-backup, nodes: 3 | latency: 300ms | routing: nearest | expect: { requests.timed-out: "= 0", elections: "= 1" }
             protocol: quorum, nodes: 3         | latency: 600ms | routing: nearest | expect: { requests.timed-out: "= 0" }
@@ -107,12 +107,12 @@ class AsMeantTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            nodes: 4                            | regions: { eu: [n1, n2, n3, c], au: [n4] }, between: { eu-au: 150ms }         | 450 | 1800
+            nodes: 4                            | regions: { eu: [n1, n2, n3, c], au: [n4] }, between: { eu-au: 150ms }         | 450 | 4500
             nodes: 4, settings: { learners: 1 } | regions: { eu: [n1, n2, n3, c], au: [n4] }, between: { eu-au: 150ms }         | 150 | 1000
             nodes: 6, shards: 2                 | regions: { eu: [n1, n2, n3, c], au: [n4, n5, n6] }, between: { eu-au: 150ms } | 150 | 1000
-            nodes: 6, shards: 2                 | regions: { eu: [n1, n2, n4, c], au: [n3, n5, n6] }, between: { eu-au: 150ms } | 450 | 1800
+            nodes: 6, shards: 2                 | regions: { eu: [n1, n2, n4, c], au: [n3, n5, n6] }, between: { eu-au: 150ms } | 450 | 4500
             nodes: 3                            | types: { InstallSnapshot: 2s }                                    | 150 | 1000
-            nodes: 3                            | types: { AppendEntries: 150ms }                                   | 450 | 1800
+            nodes: 3                            | types: { AppendEntries: 150ms }                                   | 450 | 4500
             """)
     void aTimeoutGrowsOnlyWithTheMessagesThatItWaitsFor(
             String cluster, String network, long electionMillis, long clientMillis)
@@ -164,7 +164,7 @@ class AsMeantTest {
         assertThat(setups.get(0).cluster().settings().range("election-timeout")).isEqualTo(grown);
         assertThat(setups.get(1).cluster().settings().range("timeout")).isEqualTo(grown);
         assertThat(setups.get(0).clients().get(0).settings().timeoutNanos())
-                .isEqualTo(3_600_000_000L);
+                .isEqualTo(9_000_000_000L);
         assertThat(setups)
                 .map(setup -> setup.clients().get(0).settings())
                 .hasSize(4)

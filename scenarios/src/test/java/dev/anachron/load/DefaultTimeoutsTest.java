@@ -35,12 +35,13 @@ class DefaultTimeoutsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             protocol: raft, nodes: 5           | links: { n4-n5: 1s }                  | sees: all | 1000 |
-            protocol: raft, nodes: 3           | links: { n1-n3: 200ms, n2-n3: 200ms } | sees: all | 1604 | election-timeout 600ms..1200ms
+            protocol: raft, nodes: 3           | links: { n1-n3: 200ms, n2-n3: 200ms } | sees: all | 5204 | election-timeout 600ms..1200ms
             protocol: raft, nodes: 2           | latency: 1s, links: { n1-n2: 1ms }, clients: 1ms | sees: all | 1000 |
-            protocol: raft, nodes: 5, settings: { members: 2 } | links: { n1-n2: 100ms } | sees: all | 1000 | election-timeout 300ms..600ms
+            protocol: raft, nodes: 5, settings: { members: 2 } | links: { n1-n2: 100ms } | sees: all | 2604 | election-timeout 300ms..600ms
             protocol: raft, nodes: 5, settings: { forward: relay } | links: { n4-n5: 1s } | sees: all | 8004 |
             protocol: raft, nodes: 3, settings: { learners: 1 } | links: { n1-n3: 600ms, n2-n3: 600ms } | consistency: { reads: quorum } | 4804 |
             protocol: raft, nodes: 3, settings: { learners: 1 } | links: { n1-n3: 600ms, n2-n3: 600ms } | consistency: eventual | 1000 |
+            protocol: raft, nodes: 3, settings: { election-timeout: 1s..2s } | latency: 100ms | sees: all | 1200 | election-timeout 1s..2s
             protocol: paxos, nodes: 5          | links: { n4-n5: 1s }                  | sees: all | 1000 |
             protocol: pbft, nodes: 4           | links: { n3-n4: 1s }                  | sees: all | 1000 |
             protocol: pbft, nodes: 4           | links: { n2-n4: 100ms, n3-n4: 100ms } | sees: all | 1000 | timeout 500ms
@@ -133,6 +134,19 @@ class DefaultTimeoutsTest {
                 .containsIgnoringWhitespaces("the delay at 0.000 s: clients were served 100 %");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos", "zab"})
+    void theFirstRequestsOutlastADistantElection(String protocol) throws Exception {
+        Setup setup = setup(SCENARIO.formatted(
+                "nodes: 3, protocol: " + protocol, "latency: 151ms", "sees: all", ""));
+        for (long seed = 1; seed <= 10; seed++) {
+            assertThat(Simulation.run(setup, seed).history().operations())
+                    .filteredOn(operation -> operation.invokedNanos() < SimTime.seconds(3))
+                    .isNotEmpty()
+                    .allMatch(Operation::ok);
+        }
+    }
+
     /** Pictures and lessons repeat the beginning of a run. */
     @Test
     void aShortDelayIsNoDistanceInARunThatIsCutShort() throws Exception {
@@ -174,7 +188,7 @@ class DefaultTimeoutsTest {
         String yaml =
                 SCENARIO.formatted("protocol: raft, nodes: 3", "latency: 200ms", "sees: all", "");
         assertThat(printed(yaml, "run", "--no-report"))
-                .contains("election-timeout grown to 600ms–1200ms", "timeout grown to 2400ms");
+                .contains("election-timeout grown to 600ms–1200ms", "timeout grown to 6s");
         assertThat(printed(yaml, "run", "--no-report", "--set", "network.latency=1ms"))
                 .doesNotContain("timeout");
     }
@@ -189,7 +203,7 @@ class DefaultTimeoutsTest {
                   written: { network.latency: 100ms, cluster.settings.election-timeout: 1s..2s, clients.c.timeout: 3s }
                 """);
         assertThat(printed(yaml, command.split(" ")))
-                .contains("election-timeout grown to 600ms–1200ms", "timeout grown to 2400ms")
+                .contains("election-timeout grown to 600ms–1200ms", "timeout grown to 6s")
                 .doesNotContain("grown to 1s", "grown to 3s");
     }
 

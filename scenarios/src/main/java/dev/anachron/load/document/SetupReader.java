@@ -149,7 +149,7 @@ public final class SetupReader {
         DefaultTimeouts timeouts = new DefaultTimeouts(setup);
         Cluster fitted = timeouts.fitted(tree.section("cluster"));
         Map<NodeId, String> groups = parties.groupByClient();
-        Map<String, Long> grown = timeouts.ofClients(groups);
+        Map<String, Long> grown = timeouts.ofClients(fitted, groups);
         List<ClientPlan> plans = grown.isEmpty()
                 ? clients
                 : clientsAgain(cluster, grown, top, parties, new Problems());

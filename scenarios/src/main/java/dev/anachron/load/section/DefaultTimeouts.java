@@ -12,6 +12,8 @@ import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.protocol.paxos.PaxosProtocol;
 import dev.anachron.protocol.pbft.PbftProtocol;
+import dev.anachron.protocol.raft.RaftProtocol;
+import dev.anachron.protocol.zab.ZabProtocol;
 import dev.anachron.scenario.Distances;
 import dev.anachron.scenario.GrownTimeouts;
 import dev.anachron.scenario.Setup;
@@ -45,6 +47,8 @@ public final class DefaultTimeouts {
     public static final long CLIENT_NANOS = SimTime.SECOND;
 
     static final String REPLICA_TIMEOUT = "replica-timeout";
+
+    private static final double ELECTION_ROUNDS = 3;
 
     /** The timeouts of protocols within which a round trip among the nodes must fit. */
     private static final List<String> NODE_TIMEOUTS = List.of(
@@ -135,8 +139,13 @@ public final class DefaultTimeouts {
         return !fitted(setting, usual, cluster).agree(usual, setting.name());
     }
 
-    /** The default timeouts that are longer than {@link #CLIENT_NANOS}, by the name of the client or its group. */
-    public Map<String, Long> ofClients(Map<NodeId, String> groups) {
+    /**
+     * The default timeouts that are longer than {@link #CLIENT_NANOS}, by the name of the client or its group.
+     *
+     * @param fitted the cluster with its longer timeouts
+     */
+    public Map<String, Long> ofClients(Cluster fitted, Map<NodeId, String> groups) {
+        long electionNanos = firstElectionNanos(fitted);
         Map<String, List<ClientPlan>> plans = new TreeMap<>();
         for (ClientPlan plan : setup.clients()) {
             plans.computeIfAbsent(groupOf(plan, groups), _ -> new ArrayList<>())
@@ -145,12 +154,42 @@ public final class DefaultTimeouts {
         Map<List<Use>, Long> stepNanos = new LinkedHashMap<>();
         Map<String, Long> longer = new TreeMap<>();
         plans.forEach((name, group) -> {
-            long nanos = ofGroup(group, stepNanos.computeIfAbsent(uses(group), this::stepNanos));
+            long step = stepNanos.computeIfAbsent(uses(group), this::stepNanos);
+            long nanos = ofGroup(group, step, electionNanos);
             if (nanos > CLIENT_NANOS) {
                 longer.put(name, nanos);
             }
         });
         return longer;
+    }
+
+    /**
+     * The time for a first election with two split votes, for which the first requests must wait.
+     * It is 0 unless the election timeout has grown, since the usual timeout of a client covers the
+     * usual election.
+     */
+    private long firstElectionNanos(Cluster fitted) {
+        Settings settings = fitted.settings();
+        long longestNanos = 0;
+        for (Setting setting : differing(fitted, cluster.settings())) {
+            if (startsElections(fitted, setting.name())) {
+                longestNanos = setting.kind() == Setting.Kind.DURATION
+                        ? settings.duration(setting.name())
+                        : settings.range(setting.name()).highNanos();
+            }
+        }
+        return atLeast(0, ELECTION_ROUNDS * longestNanos);
+    }
+
+    private static boolean startsElections(Cluster cluster, String timeout) {
+        return switch (cluster.protocol()) {
+            case RaftProtocol _ -> timeout.equals("election-timeout");
+            case ZabProtocol _ -> timeout.equals("sync-limit");
+            case PaxosProtocol _ ->
+                timeout.equals("timeout")
+                        && !cluster.settings().choice("proposers").equals("all");
+            default -> false;
+        };
     }
 
     private static String groupOf(ClientPlan plan, Map<NodeId, String> groups) {
@@ -159,7 +198,7 @@ public final class DefaultTimeouts {
     }
 
     /** A request may be redirected once, and its node may then need several steps with the others. A third round trip leaves room for the spread. */
-    private long ofGroup(List<ClientPlan> group, long stepNanos) {
+    private long ofGroup(List<ClientPlan> group, long stepNanos, long electionNanos) {
         Map<List<NodeId>, List<NodeId>> bySeenNodes = new LinkedHashMap<>();
         group.forEach(plan -> bySeenNodes
                 .computeIfAbsent(plan.settings().sees(), _ -> new ArrayList<>())
@@ -168,7 +207,7 @@ public final class DefaultTimeouts {
                 .mapToLong(seen -> distances.farthestNanos(seen.getValue(), seen.getKey()))
                 .reduce(0, Math::max);
         double steps = cluster.transactions() ? 8 : 4;
-        double nanos = 2 * tripNanos + Math.max(tripNanos, steps * stepNanos);
+        double nanos = electionNanos + 2 * tripNanos + Math.max(tripNanos, steps * stepNanos);
         return atLeast(CLIENT_NANOS, inWholeMillis(nanos));
     }
 
@@ -251,7 +290,7 @@ public final class DefaultTimeouts {
                 whole -> timeouts.fitted(whole, key -> !grown.settings().contains(key)),
                 (name, version) -> timeouts.fitted(
                         version, key -> !grown.inVersion(name).contains(key)));
-        Map<String, Long> longer = timeouts.ofClients(grown.clients());
+        Map<String, Long> longer = timeouts.ofClients(fitted, grown.clients());
         List<ClientPlan> plans = new ArrayList<>();
         for (ClientPlan plan : setup.clients()) {
             String group = grown.clients().get(plan.settings().id());
@@ -279,7 +318,7 @@ public final class DefaultTimeouts {
             Version before = Objects.requireNonNull(setup.cluster().versions().get(name));
             longer.putAll(texts("cluster.versions." + name, fitted.as(version), before.settings()));
         });
-        Map<String, Long> ofClients = timeouts.ofClients(Map.of());
+        Map<String, Long> ofClients = timeouts.ofClients(fitted, Map.of());
         for (Tree.Mapping client : resolved.maps("clients")) {
             ClientPlan plan = UnusedSettings.plan(client, setup);
             if (plan != null && !plan.hasSession() && client.value("timeout") == null) {
