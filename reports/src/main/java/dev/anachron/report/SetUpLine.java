@@ -177,6 +177,14 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                 differing);
     }
 
+    /** The rest of this line. */
+    public SetUpLine withoutGrown() {
+        return new SetUpLine(
+                variant,
+                values.stream().filter(value -> value.rank() != Rank.GROWN).toList(),
+                differing);
+    }
+
     /** This line after the name of its variant, unless the line has that word itself. */
     public SetUpLine named(String name) {
         boolean namedAlready = values.stream()

@@ -25,24 +25,25 @@ public final class VariantDescription {
                 .toList();
     }
 
-    /** Empty for the scenario as written, if nothing sets it apart. */
+    /**
+     * Empty for the scenario as written, if nothing sets it apart. Grown timeouts come last and do
+     * not count towards the length, so that they never displace a value of the file.
+     */
     public static String of(Variant variant, List<Variant> all, Predicate<String> fits) {
         String traits = traits(variant, all, fits);
         boolean distinct = !traits.isEmpty()
                 && all.stream()
                         .takeWhile(other -> !other.name().equals(variant.name()))
                         .noneMatch(earlier -> traits(earlier, all, fits).equals(traits));
-        return ControlCharacters.escaped(
-                distinct
-                        ? traits
-                        : FaultLine.joined(
-                                String.join("; ", variant.changes()),
-                                SetUpLine.inLegend(variant, all).grown().text()));
+        return ControlCharacters.escaped(FaultLine.joined(
+                distinct ? traits : String.join("; ", variant.changes()),
+                SetUpLine.inLegend(variant, all).grown().text()));
     }
 
     private static String traits(Variant variant, List<Variant> all, Predicate<String> fits) {
         return FaultLine.joined(
-                SetUpLine.inLegend(variant, all).text(fits), FaultLine.inLegend(variant, all));
+                SetUpLine.inLegend(variant, all).withoutGrown().text(fits),
+                FaultLine.inLegend(variant, all));
     }
 
     /** The settings that set a variant apart; only the grown timeouts if its list of changes to the first variant names the rest. */

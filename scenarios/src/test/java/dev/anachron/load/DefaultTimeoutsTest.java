@@ -208,6 +208,18 @@ class DefaultTimeoutsTest {
     }
 
     @Test
+    void theLegendBeginsWithTheChangeOfTheFile() throws Exception {
+        String yaml = SCENARIO.formatted(
+                "protocol: raft, nodes: 3",
+                "latency: 1ms",
+                "sees: all",
+                "variants: { far: { network.latency: 150ms } }");
+        assertThat(printed(yaml, "run", "--no-report"))
+                .contains("far latency: 150ms · election-timeout grown to 450ms–900ms"
+                        + " · c: timeout grown to 4500ms");
+    }
+
+    @Test
     void aSweepOverTheLatencyNamesThemToo() throws Exception {
         String yaml = SCENARIO.formatted(
                 "protocol: raft, nodes: 3",
