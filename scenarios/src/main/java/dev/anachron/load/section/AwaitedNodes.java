@@ -80,7 +80,8 @@ final class AwaitedNodes {
                 List<NodeId> voters = withoutLast(nodes, "learners");
                 yield Math.max(majorityNanos(first, first), majorityNanos(voters, voters));
             }
-            case PbftProtocol _ -> answersNanos(nodes, nodes.size() - (nodes.size() - 1) / 3, nodes);
+            case PbftProtocol _ ->
+                answersNanos(nodes, nodes.size() - (nodes.size() - 1) / 3, nodes);
             case PrimaryBackupProtocol _ ->
                 switch (settings.choice("failover")) {
                     case "majority" -> majorityNanos(nodes, nodes);

@@ -148,8 +148,7 @@ public final class DefaultTimeouts {
         long electionNanos = firstElectionNanos(fitted);
         Map<String, List<ClientPlan>> plans = new TreeMap<>();
         for (ClientPlan plan : setup.clients()) {
-            plans.computeIfAbsent(groupOf(plan, groups), _ -> new ArrayList<>())
-                    .add(plan);
+            plans.computeIfAbsent(groupOf(plan, groups), _ -> new ArrayList<>()).add(plan);
         }
         Map<List<Use>, Long> stepNanos = new LinkedHashMap<>();
         Map<String, Long> longer = new TreeMap<>();
@@ -241,9 +240,7 @@ public final class DefaultTimeouts {
     /** The cluster with longer timeouts, except those that its section or its system's profile sets. */
     public Cluster fitted(Tree.Mapping written) {
         return withSettings(
-                cluster,
-                whole -> fitted(whole, key -> isSet(key, written)),
-                (name, version) -> {
+                cluster, whole -> fitted(whole, key -> isSet(key, written)), (name, version) -> {
                     Tree.Mapping own = written.section("versions").section(name);
                     return fitted(version, key -> isSet(key, written) || isSet(key, own));
                 });
@@ -288,8 +285,8 @@ public final class DefaultTimeouts {
         Cluster fitted = withSettings(
                 usual,
                 whole -> timeouts.fitted(whole, key -> !grown.settings().contains(key)),
-                (name, version) -> timeouts.fitted(
-                        version, key -> !grown.inVersion(name).contains(key)));
+                (name, version) ->
+                        timeouts.fitted(version, key -> !grown.inVersion(name).contains(key)));
         Map<String, Long> longer = timeouts.ofClients(fitted, grown.clients());
         List<ClientPlan> plans = new ArrayList<>();
         for (ClientPlan plan : setup.clients()) {

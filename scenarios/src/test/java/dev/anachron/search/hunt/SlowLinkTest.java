@@ -6,12 +6,10 @@ import dev.anachron.base.SimTime;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.scenario.Setup;
-
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.List;
 
 /** A hunt gives a correct cluster the time to serve over a slow link, once near nodes have failed. */
 class SlowLinkTest {
