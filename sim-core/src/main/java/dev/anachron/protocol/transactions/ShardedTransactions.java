@@ -40,11 +40,6 @@ record ShardedTransactions(
     }
 
     @Override
-    public boolean notesEveryCopy() {
-        return true;
-    }
-
-    @Override
     public List<KeptPromises> promises() {
         return single.promises();
     }

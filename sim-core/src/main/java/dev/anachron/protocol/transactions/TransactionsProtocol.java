@@ -202,11 +202,6 @@ public final class TransactionsProtocol implements Protocol {
     }
 
     @Override
-    public boolean notesEveryCopy() {
-        return true;
-    }
-
-    @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
     }
