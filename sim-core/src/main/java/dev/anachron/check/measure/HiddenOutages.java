@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +44,7 @@ public record HiddenOutages(Dossier run, List<Strike> strikes) {
 
     /** The longest outage in milliseconds; empty if no outage can hide. */
     public Optional<Worst> unavailableFor() {
-        List<Gap> hidden = stretches(HiddenOutages::waitOf);
+        List<Gap> hidden = stretches(HiddenOutages::waitOf, _ -> true);
         List<Outage> shown = Outages.measured(run);
         return longest(hidden).map(longest -> {
             long nanos = Stream.concat(
@@ -55,11 +56,12 @@ public record HiddenOutages(Dossier run, List<Strike> strikes) {
         });
     }
 
-    /** The availability; empty if no outage can hide. */
+    /** The availability; empty if no outage can hide. It is a mean, which one silent client hardly moves. */
     public Optional<Worst> availability() {
         // The availability of a script is a share of the time that its steps represent.
         List<Gap> hidden = stretches(
-                OutageRules.isScripted(run) ? HiddenOutages::timeOfStep : HiddenOutages::waitOf);
+                OutageRules.isScripted(run) ? HiddenOutages::timeOfStep : HiddenOutages::waitOf,
+                requesters -> !(requesters instanceof Requesters.Client));
         List<Interval> times = hidden.stream().map(Gap::time).toList();
         return longest(hidden).map(longest -> new Worst(Availability.with(times, run), longest));
     }
@@ -73,11 +75,14 @@ public record HiddenOutages(Dossier run, List<Strike> strikes) {
     }
 
     /** @param observed the time about which a request says something */
-    private List<Gap> stretches(Function<Operation, Interval> observed) {
+    private List<Gap> stretches(
+            Function<Operation, Interval> observed, Predicate<Requesters> counted) {
         List<Gap> hidden = new ArrayList<>();
         for (Dossier part : run.parts()) {
             List<Gap> gaps = new ArrayList<>();
-            requestsOf(part).forEach((requesters, requests) -> {
+            Map<Requesters, List<Operation>> groups = requestsOf(part);
+            groups.keySet().removeIf(counted.negate());
+            groups.forEach((requesters, requests) -> {
                 Stream<Interval> known = Stream.concat(
                         requests.stream().map(observed), OutageRules.stopped(part).stream());
                 gaps(known, askingTime(requesters, requests))
