@@ -204,8 +204,12 @@ public final class Dossier {
      * answer never counts as such. Nor does a script's step, since it may be the only request.
      */
     public boolean isWarmUp(Operation request) {
+        return waitedForFirstLeader(request) && (request.ok() || isRefused(request));
+    }
+
+    /** Whether a request waited only during the first election, whatever became of it. */
+    public boolean waitedForFirstLeader(Operation request) {
         return load().warmUp().isEarly(request.command(), request.invokedNanos())
-                && (request.ok() || isRefused(request))
                 && request.returnedNanos() - ClientDeadline.nanos(request, load())
                         <= load().warmUp().untilNanos()
                 && load().client(request.client()).workload().nanos() > 0;

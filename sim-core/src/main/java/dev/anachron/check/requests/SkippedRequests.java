@@ -55,7 +55,7 @@ final class SkippedRequests {
     /** Until when the client only waited for the first leader, on any of its connections. */
     private static long warmNanos(NodeId client, Dossier run) {
         return run.byClient().getOrDefault(client, List.of()).stream()
-                .filter(run::isWarmUp)
+                .filter(run::waitedForFirstLeader)
                 .mapToLong(Operation::returnedNanos)
                 .max()
                 .orElse(0);
