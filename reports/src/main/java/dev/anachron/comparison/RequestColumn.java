@@ -135,6 +135,11 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
         return exact.getCount() == 1 || exact.getMax() > Findings.CLEARLY_WORSE * exact.getMin();
     }
 
+    /** Whether a share is full in this row, and was nearly full in an earlier one. */
+    public boolean isFullAgain(Row row, Row earlier) {
+        return isShare() && in(row).value() == 100 && in(earlier).value() >= 100 - CLEAR_POINTS;
+    }
+
     /** Whether two rows differ too little to tell them apart. A missing number counts as alike. */
     public boolean isAlike(Row row, Row other, boolean asked) {
         Amount first = in(row);
