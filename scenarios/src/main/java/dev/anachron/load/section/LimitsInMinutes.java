@@ -67,12 +67,12 @@ public final class LimitsInMinutes {
         }
         StringBuilder changed = new StringBuilder();
         Matcher minutes = MINUTES.matcher(text);
-        int end = 0;
+        int copied = 0;
         while (minutes.find()) {
-            changed.append(text, end, minutes.start()).append(secondsText(minutes.group(1)));
-            end = minutes.end();
+            changed.append(text, copied, minutes.start()).append(secondsText(minutes.group(1)));
+            copied = minutes.end();
         }
-        return changed.append(text.substring(end)).toString();
+        return changed.append(text.substring(copied)).toString();
     }
 
     private static boolean isLimit(List<String> keys) {

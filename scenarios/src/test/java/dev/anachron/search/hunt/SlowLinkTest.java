@@ -13,17 +13,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hunt gives a correct cluster the time to serve over a slow link, once near nodes have failed. */
 class SlowLinkTest {
-    private static final String SCENARIO = """
-            duration: 60s
-            cluster: { nodes: 3, %s }
-            clients: [{ name: c, count: 2, workload: register, rate: 1/s }]
-            network: { links: { n1-n3: %s } }
-            """;
-
     private static Subject subject(String cluster, String latency) {
-        return new Subject(
-                EditableScenario.of(SCENARIO.formatted(cluster, latency)),
-                Scope.of(List.of(Scope.LIVENESS)));
+        String yaml = """
+                duration: 60s
+                cluster: { nodes: 3, %s }
+                clients: [{ name: c, count: 2, workload: register, rate: 1/s }]
+                network: { links: { n1-n3: %s } }
+                """.formatted(cluster, latency);
+        return new Subject(EditableScenario.of(yaml), Scope.of(List.of(Scope.LIVENESS)));
     }
 
     @ParameterizedTest

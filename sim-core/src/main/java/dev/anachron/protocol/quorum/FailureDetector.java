@@ -5,7 +5,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.internal.Heartbeats;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,7 +54,7 @@ record FailureDetector(NodeContext context, Rules rules) {
     /** A node that has just started takes every node for down until it hears it. */
     Down down(Outbox out) {
         if (rules.downAfterNanos() == 0) {
-            return new Down(Collections.emptySortedMap(), out);
+            return new Down(new TreeMap<>(), out);
         }
         SortedMap<NodeId, Long> down = new TreeMap<>();
         for (Heartbeats.Silent silent : Heartbeats.silent(out, context.nodes())) {
