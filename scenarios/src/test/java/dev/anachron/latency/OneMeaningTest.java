@@ -134,7 +134,10 @@ class OneMeaningTest {
                 .map(JsonTree::of)
                 .toList();
         for (String name : names) {
-            double recounted = recount(name, history);
+            double[] millis = sortedMillis(name, history);
+            int perMille = PER_MILLE.getOrDefault(name.substring(name.lastIndexOf('.') + 1), 0);
+            double recounted = millis[Math.ceilDiv(millis.length * perMille, 1000) - 1];
+            int needed = Map.of(990, 100, 999, 1000).getOrDefault(perMille, 1);
             JsonNode judged = variant.path("expectations").get(names.indexOf(name));
             JsonNode stored = variant.path("measures").required(name);
             assertThat(List.of(
@@ -143,7 +146,9 @@ class OneMeaningTest {
                             millis(judged.path("measured").asString())))
                     .as("%s in result.json, sweep.csv and expect of%n%s", name, yaml)
                     .allSatisfy(number -> assertThat(number).isCloseTo(recounted, within(0.001)));
-            assertThat(judged.path("met").asBoolean()).as(name).isEqualTo(recounted < 20);
+            assertThat(judged.path("met").asBoolean())
+                    .as(name)
+                    .isEqualTo(recounted < 20 && millis.length >= needed);
         }
     }
 
@@ -175,8 +180,8 @@ class OneMeaningTest {
                         faults.get(random.nextInt(faults.size())));
     }
 
-    private static double recount(String name, List<JsonNode> history) {
-        double[] millis = history.stream()
+    private static double[] sortedMillis(String name, List<JsonNode> history) {
+        return history.stream()
                 .filter(line -> line.path("invokedNanos").asLong() >= 1_000_000_000L
                         && name.startsWith("latency." + line.path("f").asString()))
                 .mapToDouble(line -> line.path("outcome").asString().equals("ok")
@@ -187,8 +192,6 @@ class OneMeaningTest {
                 .filter(time -> Double.isFinite(time) || !name.contains("answered"))
                 .sorted()
                 .toArray();
-        int perMille = PER_MILLE.getOrDefault(name.substring(name.lastIndexOf('.') + 1), 0);
-        return millis[Math.ceilDiv(millis.length * perMille, 1000) - 1];
     }
 
     private static double millis(String measured) {

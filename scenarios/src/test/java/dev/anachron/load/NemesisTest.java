@@ -240,7 +240,10 @@ class NemesisTest {
                         "nemesis.kinds=[crash, pause]",
                         "nemesis.survivors=5")));
         assertThat(judged.run().faults()).isEmpty();
-        assertThat(judged.vacuity().reasons()).containsExactly("the nemesis drew no fault");
+        assertThat(judged.vacuity().reasons())
+                .containsExactly(
+                        "the nemesis drew no fault",
+                        "there is nothing to measure for converged-after");
     }
 
     private static Judged judged(Loaded loaded) throws Exception {

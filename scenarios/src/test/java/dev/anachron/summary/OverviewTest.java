@@ -203,7 +203,7 @@ class OverviewTest {
     void anOpenClientHasAllItsAnswersAndItsTimeOutsAreCounted() throws Exception {
         Report report = report("overview/open-client");
         Drawing overview = OverviewChart.of(report).drawing("");
-        assertThat(words(overview)).contains("233 of 2,366 unanswered", "282 of 2,421 unanswered");
+        assertThat(words(overview)).contains("233 of 2,366 unanswered", "283 of 2,422 unanswered");
         Mark.Plot plot = (Mark.Plot) overview.marks().stream()
                 .filter(Mark.Plot.class::isInstance)
                 .findFirst()

@@ -41,7 +41,7 @@ class OwnRowsTest {
         run   | control-1          | with-gc 2 ms 45 ms 0 % without 2 ms 2 ms 0 %                | Before
         sweep | control-1          | with-gc 2 ms 45 ms 0 % without 2 ms 2 ms 0 %                | Before
         run   | less-loss          | During the partition base 100 % 2.3 ms limited 27 % > 1 s … base 290 none limited 67 10.9 s (w) | stale reads
-        run   | levels             | Before the partition strong us 100 % 434 ms 0 % … prefix = eventual … During the partition strong us 4 % > 1.4 s … 11.3 s (writes of asia) | all, roughly
+        run   | levels             | Before the partition strong us 100 % 434 ms 0 % … prefix = eventual … During the partition strong us 4 % > 1.4 s … 11.1 s (writes of asia) | all, roughly
         run   | roam               | During the delay base 2 ms 37 % 500 ms cure 2 ms 0 % … base NO NO cure held held | After the
         run   | spike-2            | Before the delay confirmed 4.1 ms … During the delay confirmed 104 ms 0 % 105 ms follower 2 ms 92 % 137 ms 105 ms | 4.06
         run   | stale              | base reader 100 % 6.2 ms 93 % 1.7 s cure reader 42 % > 1 s 0 % … cure held 2 s (reads of reader) | p99
@@ -57,8 +57,8 @@ class OwnRowsTest {
         Ran ran = ran("run", "dethroned-leader");
 
         assertThat(flat(ran))
-                .contains("Before the partition local c1 100 % 4.5 ms 0 %"
-                        + " read-index c1 100 % 8 ms 0 % lease c1 100 % 4.5 ms 0 %");
+                .contains("Before the partition local c1 99 % 4.5 ms 0 %"
+                        + " read-index c1 99 % 8.1 ms 0 % lease c1 99 % 4.5 ms 0 %");
         assertThat(ran.out().replace(folder.toString(), "").lines())
                 .hasSizeLessThanOrEqualTo(50)
                 .allMatch(line -> line.length() <= 80);

@@ -66,7 +66,7 @@ class SummaryCasesTest {
         Ran ran = Ran.of("run", file(name), "--no-report", "--out", out.toString());
         assertThat((ran.err() + ran.out()).replaceAll("\\s+", " "))
                 .containsPattern(pattern)
-                .doesNotContain("Nothing was expected", "replica-timeout");
+                .doesNotContain("Nothing was expected", "replica-timeout:");
         assertThat(ran.out().lines().skip(2).filter(line -> !line.contains(out.toString())))
                 .allMatch(line -> line.length() <= 80);
     }

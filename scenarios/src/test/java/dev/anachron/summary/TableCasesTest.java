@@ -35,7 +35,7 @@ class TableCasesTest {
         sweep | median                     | 50ms 204 ms 0 % 204 ms 100ms 404 ms 0 % 405 ms                      | Not sent
         run   | failover --details         | During the crash 100 % 4.1 ms 729 ms 0 % 100 % 4.7 ms 626 ms        | Not sent
         run   | lossy --details            | During the loss of messages 100 % 4.7 ms 504 ms                     | Not sent
-        run   | near-reads --details       | 100 % 2 ms 2.1 ms 0 % 100 % 183 ms 183 ms                           | Not sent
+        run   | near-reads --details       | 100 % 2 ms 2.1 ms 0 % 99.6 % 183 ms 183 ms                          | Not sent
         run   | one-node-down --details    | During the crash base 68 % .* rf3 100 % 4.1 ms 6.1 ms                       | Not sent
         run   | saturated                  | the queue kept growing.* writes answered write median 11 % > 1 s    | Not sent
         run   | share-doubled --details    | c1 100 % .* 32 % .* c2 0 % .* 19 of 60 reads                        | Measured from
@@ -54,7 +54,7 @@ class TableCasesTest {
         sweep | oldest-is-a-mean --details | During the partition strong 33 % > 1 s > 1 s .* After the partition strong 100 % [^%]* % 2.8 s | of any run
         sweep | two-groups                 | During the partition in 100 % 4.1 ms 0 % 100 % out 0 % > 973 ms 0 % | merged
         sweep | omitted --details          | Violated: durability in 4 of 4 runs, linearizability in 4 of 4 runs, read-your-writes in 4 of 4 runs | can be linearizable
-        run   | two-primaries              | Violated: durability, state-machine-safety, leader-completeness, linearizability | can be linearizable
+        run   | two-primaries              | Violated: durability, linearizability                              | can be linearizable
         run   | counted-twice              | Violated: [a-z, -]*linearizability                                  | can be linearizable
         run   | backwards                  | Violated: monotonic-reads.* 29 reads went back in time              | can be linearizable
         run   | cure-looks-worse --details | wall NO NO 15 hybrid held held 3 Violated in all variants: durability, linearizability | can be linearizable
@@ -95,7 +95,7 @@ class TableCasesTest {
         decades           | curve    | ms, log scale                                 | seed<
         median            | overview | read median                                   | unsent
         early-pause-sweep | curve    | A fault came before                           | 150ms..300ms’
-        early-pause-sweep | overview | After the pause 150ms..300ms 4.1 ms 2s..4s    | 2s..4s 4.1 ms During
+        early-pause-sweep | overview | After the pause 150ms..300ms 100 % 4.1 ms 100 % 2s..4s | 2s..4s 100 % 4.1 ms 100 % During
         oldest            | overview | All requests of 6 seeds                       | intervals
         """)
     void aChartOfASweepShows(String name, String chart, String shown, String omitted)

@@ -7,4 +7,4 @@ clients:
   - { name: bob, workload: { register: { reads: 100% } }, consistency: one, rate: 50/s }
 final-reads: { heal: 4s, wait: 2s }
 measure: { until: 4s }
-expect: { stale-share: "35 +- 35%", staleness.max: "<= 41ms", latency.read.p95: "< 5ms", convergence: holds }
+expect: { stale-share: "35% +- 35%", staleness.max: "<= 41ms", latency.read.p95: "< 5ms", convergence: holds }
