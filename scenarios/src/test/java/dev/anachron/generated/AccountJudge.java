@@ -51,7 +51,7 @@ final class AccountJudge implements Judge {
                 .anyMatch(one -> one.client().owner().equals(tick.node())
                         && one.invokedNanos() <= tick.atNanos()
                         && tick.atNanos() < one.returnedNanos()
-                        && result.judged().dossier().isWarmUp(one));
+                        && result.judged().dossier().waitedForFirstLeader(one));
     }
 
     /** The ticks of a rate that begin no operation of the workload. */

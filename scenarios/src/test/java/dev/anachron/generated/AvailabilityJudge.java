@@ -37,8 +37,8 @@ final class AvailabilityJudge implements Judge {
         double longestMillis = result.judged().measure("unavailable-for");
         List<Long> down = timesWithoutNode(result);
         List<Long> waits = result.operations().stream()
-                .filter(one ->
-                        showsOutage(one, endNanos) && !result.judged().dossier().isWarmUp(one))
+                .filter(one -> showsOutage(one, endNanos)
+                        && !result.judged().dossier().waitedForFirstLeader(one))
                 .map(one -> measuredNanos(one, one, result))
                 .toList();
         long clients = result.operations().stream()
@@ -172,7 +172,7 @@ final class AvailabilityJudge implements Judge {
             }
             if (!one.ok()
                     && one.returnedNanos() != SimTime.NEVER
-                    && !result.judged().dossier().isWarmUp(one)) {
+                    && !result.judged().dossier().waitedForFirstLeader(one)) {
                 failures.add(one);
                 longest = Math.max(longest, measuredNanos(failures.get(0), one, result));
             }
