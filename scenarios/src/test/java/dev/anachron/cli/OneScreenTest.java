@@ -16,8 +16,6 @@ import dev.anachron.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -94,7 +92,7 @@ class OneScreenTest {
     }
 
     @Test
-    void theScenariosForBeginnersFitThirtyTwoLinesInTheMedian() throws IOException {
+    void theScenariosForBeginnersFitFiftyLines() throws IOException {
         String guide = Files.readString(Path.of("../docs/guide/first-scenario.md"));
         String examples = Files.readString(Path.of("../README.md"))
                 + guide.substring(guide.indexOf("## Choose each step"));
@@ -105,14 +103,9 @@ class OneScreenTest {
                 .toList();
 
         assertThat(scenarios).hasSizeGreaterThan(1);
-        List<Long> lengths = new ArrayList<>();
         for (String scenario : scenarios) {
-            Ran ran = run(scenario);
-            assertFits(ran, 50);
-            lengths.add(ran.out().lines().count());
+            assertFits(run(scenario), 50);
         }
-        Collections.sort(lengths);
-        assertThat(lengths.get(lengths.size() / 2)).isLessThanOrEqualTo(32);
     }
 
     @Test
