@@ -23,8 +23,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole protocol outside of the program: a primary with one backup, which takes over when it hears nothing for 300 ms.
- * That is its mistake, since perhaps only the link is down.
+ * A whole protocol outside of the program: a primary with one backup, which takes over when it
+ * hears nothing for 300 ms. That is its mistake, since perhaps only the link is down.
  */
 public final class Pair implements Protocol {
     record Copy(long epoch, long position, Command command) implements Message {

@@ -39,8 +39,9 @@ class GeneratedScenariosTest {
         Findings findings = Judges.of(scenario);
         tally.add(findings);
         if (!findings.defects().isEmpty()) {
-            failed = true; // jqwik goes on with smaller scenarios, so the last one that is written
-            // is the smallest
+            failed = true;
+            // jqwik goes on with smaller scenarios, so the last one that is written is the
+            // smallest.
             Files.createDirectories(SHRUNK.getParent());
             Files.writeString(SHRUNK, scenario.yaml());
         }

@@ -80,8 +80,8 @@ class GroupCommitTest {
                         "clients.c.count=" + clients,
                         "clients.c.sees=[n1]", // the benchmark asked the leader
                         "measure.from=4500ms",
-                        "cluster.settings.parallel-flush=false", // etcd got it later, in pull
-                        // request 4753
+                        // etcd got the parallel flush later, in pull request 4753.
+                        "cluster.settings.parallel-flush=false",
                         "cluster.disk.write=7ms",
                         "cluster.handler-time=188us")
                 .measure("throughput");

@@ -94,8 +94,12 @@ public final class Shards {
         }
         int end = key.indexOf(' ');
         String first = end < 0 ? key : key.substring(0, end);
-        return Lists.first(all, shard -> first.startsWith(shard.name() + "-"))
-                .orElseGet(() -> onRing(first));
+        for (Shard shard : all) {
+            if (first.startsWith(shard.name() + "-")) {
+                return shard;
+            }
+        }
+        return onRing(first);
     }
 
     private Shard onRing(String key) {

@@ -1,10 +1,10 @@
 package dev.anachron.client;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.LocalClock;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,9 +76,19 @@ final class NodeHealth {
 
     /** The healthy ones of these nodes, or else the connected ones, or else all. */
     List<NodeId> best(List<NodeId> nodes, boolean forRead) {
-        List<NodeId> healthy = Lists.filter(nodes, node -> isHealthy(node, forRead));
-        List<NodeId> best = healthy.isEmpty() ? Lists.filter(nodes, this::isConnected) : healthy;
-        return best.isEmpty() ? nodes : best;
+        List<NodeId> healthy = new ArrayList<>();
+        List<NodeId> connected = new ArrayList<>();
+        for (NodeId node : nodes) {
+            if (isHealthy(node, forRead)) {
+                healthy.add(node);
+            } else if (isConnected(node)) {
+                connected.add(node);
+            }
+        }
+        if (!healthy.isEmpty()) {
+            return healthy;
+        }
+        return connected.isEmpty() ? nodes : connected;
     }
 
     /** Suspects the silent nodes. If no healthy node is left, none is worse than another, so the client starts again with all. */

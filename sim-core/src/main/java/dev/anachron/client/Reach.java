@@ -57,7 +57,16 @@ public final class Reach {
     /** The given nodes that are in the same region as the first of them. */
     List<NodeId> besideFirst(List<NodeId> nodes) {
         Distance first = distance(nodes.getFirst());
-        return allAlike ? nodes : Lists.filter(nodes, node -> distance(node).isBeside(first));
+        if (allAlike) {
+            return nodes;
+        }
+        List<NodeId> beside = new ArrayList<>();
+        for (NodeId node : nodes) {
+            if (distance(node).isBeside(first)) {
+                beside.add(node);
+            }
+        }
+        return beside;
     }
 
     /** The nodes that can answer requests for objects of a shard, the preferred one first. */

@@ -1,7 +1,6 @@
 package dev.anachron.trace;
 
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.NodeState.Meaning.Kind;
 import dev.anachron.trace.States.Change;
@@ -52,7 +51,12 @@ public final class Cards {
 
     /** The field with this meaning, if the node has one. */
     public Optional<Change> find(Kind kind, NodeId node, long nanos) {
-        return Lists.first(at(node, nanos), change -> change.meaning().kind() == kind);
+        for (Change change : at(node, nanos)) {
+            if (change.meaning().kind() == kind) {
+                return Optional.of(change);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether that field differs between these nodes, or changes, while they run. */

@@ -171,7 +171,13 @@ public final class ClusterTimeline {
     /** The first leadership of each epoch, in the order of the trace. */
     public List<RoleSpan> elections() {
         Set<Long> epochs = new TreeSet<>();
-        return Lists.filter(rolesAsNoted, role -> role.leads() && epochs.add(role.epoch()));
+        List<RoleSpan> elections = new ArrayList<>();
+        for (RoleSpan role : rolesAsNoted) {
+            if (role.leads() && epochs.add(role.epoch())) {
+                elections.add(role);
+            }
+        }
+        return elections;
     }
 
     /** The times in which at least one node led without interruption, in order. */

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * c2 cas x=1/2 → false [20,30]
  * c1 insert x=2 [0,10]                  c2 read x → {2,3} [5,20]; x → 2+3 reads two values at once
  * c1 delete x [0,10]
- * c1 append x=1 [0,10]                  c2 read x → [1] [5,20]; append x='a' of a text, read x → 'a'
+ * c1 append x=1 [0,10]                  c2 read x → [1] [5,20]
+ * c1 append x='a' [0,10]                c2 read x → 'a' [5,20], for a text
  * c1 enqueue x=1 [0,10]                 c2 dequeue x → 1 [5,20]
  * c1 acquire lock → #7 [0,10]            a lock with token 7, for a second
  * c1 write x=3#7 [20,30]                 under that lock; release lock=7 gives it back

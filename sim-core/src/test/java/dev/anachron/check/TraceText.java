@@ -39,9 +39,11 @@ import org.jspecify.annotations.Nullable;
  * 55 n1 chosen 5@21 write x=7     or a bare word; accepted, for what an acceptor has accepted
  * 60 n1 crashed                  restarted, paused, resumed
  * 70 n1 recover 1
- * 72 n1 written 5@1 write x=7    it gave the write that version; acknowledged 5@1, taken 5@1, hinted, discarded
+ * 72 n1 written 5@1 write x=7    it gave the write that version;
+ *                                or: acknowledged 5@1, taken 5@1, hinted, discarded
  * 70 n1 restarted with 5@1     its disk has this version, and it does not note it; empty: none
- * 73 n1 written 6@1 add x=1 → 8 of 5@1,4@2   what the object then holds, and the versions it is made of, or: of none
+ * 73 n1 written 6@1 add x=1 → 8 of 5@1,4@2   what the object then holds, and the versions
+ *                                            it is made of, or: of none
  * 75 n1 snapshot 3@1            it compacted its log; install: the snapshot replaced its state
  * 80 n1 serves c1 own state
  * 85 n1 given lock c1 33        the client has the lock under that token; released, expired

@@ -48,7 +48,10 @@ public final class ExampleSheet {
             err.println();
         }
         String heading = "";
-        for (Sample sample : Lists.filter(all, chosen::contains)) {
+        for (Sample sample : all) {
+            if (!chosen.contains(sample)) {
+                continue;
+            }
             if (sample.isIndented() && !sample.section().equals(heading)) {
                 heading = sample.section();
                 err.println(heading + ":");

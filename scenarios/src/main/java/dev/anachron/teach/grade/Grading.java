@@ -215,7 +215,10 @@ public final class Grading {
                 false);
         Hunt.Budget budget = new Hunt.Budget(plan.runs(), Hunt.Budget.UNLIMITED, Design.Part.WHOLE);
         Loaded loaded = ScenarioLoader.load(task.scenario(), Overrides.NONE);
-        for (Variant variant : Lists.filter(loaded.scenario().variants(), studentCode::isGraded)) {
+        for (Variant variant : loaded.scenario().variants()) {
+            if (!studentCode.isGraded(variant)) {
+                continue;
+            }
             Hunt hunt = new Hunt(EditableScenario.of(loaded.variantYaml(variant.name())), scope);
             int jobs = TaskFailure.jobs(variant.setup());
             Hunt.Result result = hunt.run(

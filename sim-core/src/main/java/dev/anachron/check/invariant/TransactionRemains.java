@@ -54,7 +54,12 @@ final class TransactionRemains implements Remains {
     }
 
     private Optional<Action> missing(Operation transaction) {
-        return Lists.first(writes(transaction), write -> !isThere(write));
+        for (Action write : writes(transaction)) {
+            if (!isThere(write)) {
+                return Optional.of(write);
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean isThere(Action write) {

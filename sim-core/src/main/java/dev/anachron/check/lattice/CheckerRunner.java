@@ -110,8 +110,10 @@ public final class CheckerRunner {
 
     private Map<String, Verdict> judgeAll(List<Checker> checkers) {
         checkers.forEach(checker -> verdicts.put(checker.name(), Verdict.unknown("")));
-        for (Checker checker : Lists.sorted(
-                checkers, Comparator.comparingInt(candidate -> rank(candidate.name())))) {
+        List<Checker> ranked = checkers.stream()
+                .sorted(Comparator.comparingInt(checker -> rank(checker.name())))
+                .toList();
+        for (Checker checker : ranked) {
             String name = checker.name();
             String reason = implied.get(name);
             verdicts.put(name, reason == null ? search(checker) : confirm(checker, reason));

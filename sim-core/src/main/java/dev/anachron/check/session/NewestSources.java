@@ -1,6 +1,5 @@
 package dev.anachron.check.session;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.history.Operation;
@@ -41,8 +40,12 @@ final class NewestSources {
     /** A read that returned a newer change than this one; {@link Dependencies#NONE} for none. */
     int after(int change) {
         if (isInitialContents(deps, change)) {
-            return Lists.first(reads.values(), read -> isOlder(deps, change, deps.source(read)))
-                    .orElse(Dependencies.NONE);
+            for (int read : reads.values()) {
+                if (isOlder(deps, change, deps.source(read))) {
+                    return read;
+                }
+            }
+            return Dependencies.NONE;
         }
         Integer read = reads.get(writer(change));
         return read != null && isOlder(deps, change, deps.source(read)) ? read : Dependencies.NONE;

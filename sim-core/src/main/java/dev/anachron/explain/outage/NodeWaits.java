@@ -72,7 +72,13 @@ record NodeWaits(StoryBuilder story) {
                 .toList();
         // Of a node's shorter waits, only those matter in which something went wrong.
         Set<NodeId> callers = new TreeSet<>();
-        return Lists.filter(calls, call -> callers.add(call.caller()) || call.hasObstacle());
+        List<RollCall> relevant = new ArrayList<>();
+        for (RollCall call : calls) {
+            if (callers.add(call.caller()) || call.hasObstacle()) {
+                relevant.add(call);
+            }
+        }
+        return relevant;
     }
 
     /** If two nodes wait for each other and refuse for different reasons, the roll call of the other node, so that the story tells both sides. */

@@ -9,10 +9,10 @@ import dev.anachron.spi.Request;
  * answer to an earlier attempt, the stale round:
  *
  * <pre>
- *   c1                     n1, which coordinates                n2, n3
- *   write x, attempt 1     Put c1#7.1, version 5     ------->   n2 has version 5, its PutReply is slow
- *   write x, attempt 2     Put c1#7.2, version 6     ---X       both are lost; only n1 has version 6
- *                          PutReply c1#7.1 arrives   <-------   n2 still has version 5
+ *   c1                   n1, which coordinates              n2, n3
+ *   write x, attempt 1   Put c1#7.1, version 5     ----->   n2 has version 5, its PutReply is slow
+ *   write x, attempt 2   Put c1#7.2, version 6     ---X     both are lost; only n1 has version 6
+ *                        PutReply c1#7.1 arrives   <-----   n2 still has version 5
  * </pre>
  *
  * <p>If the late answer counted for attempt 2, then n1 would tell c1 that a quorum of two has version 6.
