@@ -3,10 +3,10 @@ package dev.anachron.check.causal;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.order.AmbiguousReads;
 import dev.anachron.check.order.Clocks;
+import dev.anachron.check.order.ConstrainingReads;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
-import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.Testable;
 import dev.anachron.check.order.Views;
 import dev.anachron.check.order.Witness;
@@ -45,7 +45,7 @@ public final class Causal extends OrderChecker {
     }
 
     private static Verdict validVerdict(Dependencies dependencies, Clocks clocks) {
-        return Reads.allFit(
+        return ConstrainingReads.allFit(
                 dependencies,
                 reads -> Testable.byPast(dependencies, reads, clocks),
                 "were causally consistent.");

@@ -5,10 +5,10 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.order.AmbiguousReads;
 import dev.anachron.check.order.Clocks;
+import dev.anachron.check.order.ConstrainingReads;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
-import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.ReadsOfGrowingObjects;
 import dev.anachron.check.order.Saturation;
 import dev.anachron.check.order.Testable;
@@ -51,7 +51,7 @@ public final class CausalConvergence extends OrderChecker {
             return Witness.circular(order);
         }
         Clocks clocks = Clocks.of(order, sorted);
-        int[] reads = Reads.binding(dependencies);
+        int[] reads = ConstrainingReads.binding(dependencies);
         new Saturation(order, reads, false).once(clocks);
         ReadsOfGrowingObjects.amongKnown(order, ReadsOfGrowingObjects.reads(dependencies), clocks);
         if (order.sorted() == null) {
@@ -62,7 +62,7 @@ public final class CausalConvergence extends OrderChecker {
         if (sessionBreach != null) {
             return sessionBreach;
         }
-        return Reads.allFit(
+        return ConstrainingReads.allFit(
                 dependencies,
                 all -> Testable.byPast(dependencies, all, clocks),
                 "each fit one order of all changes.");

@@ -14,7 +14,7 @@ import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.SeenInOrder;
 import dev.anachron.check.sequential.Sequential;
 import dev.anachron.check.session.Occasions;
-import dev.anachron.check.session.Sessions;
+import dev.anachron.check.session.TestedGuarantees;
 import dev.anachron.history.Operation;
 import java.util.Collection;
 import java.util.Comparator;
@@ -121,7 +121,7 @@ public final class CheckerRunner {
                 imply(impliedBy(name, run), name);
             } else if (name.equals(LINEARIZABLE)
                     && verdicts.containsKey(SEQUENTIAL)
-                    && Sessions.readKnownObject(run.history())
+                    && TestedGuarantees.readKnownObject(run.history())
                     && SeenInOrder.by(run)) {
                 inStoreOrder = true;
                 implied.put(SEQUENTIAL, "All operations fit the store's order.");

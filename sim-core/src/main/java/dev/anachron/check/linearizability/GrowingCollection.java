@@ -5,7 +5,7 @@ import dev.anachron.base.Value;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
 import dev.anachron.check.ProgramOrder;
-import dev.anachron.check.order.Elements;
+import dev.anachron.check.order.SeenElements;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ final class GrowingCollection {
         ObjectKind kind = ObjectKind.of(recorded);
         List<Operation> operations = ProgramOrder.moved(
                 kind instanceof ObjectKind.Text
-                        ? Elements.withSplitReads(recorded, kind)
+                        ? SeenElements.withSplitReads(recorded, kind)
                         : recorded);
         if (kind.accumulates() && (!kind.grows() || !kind.hasItems())) {
             return null;

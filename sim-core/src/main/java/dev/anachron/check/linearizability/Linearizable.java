@@ -75,7 +75,7 @@ public final class Linearizable extends AbstractChecker {
         Map<String, List<Operation>> undecided = undecided(history, zones);
         Verdict unknown = null;
         long explored = 0;
-        for (Register register : zones.registers()) {
+        for (ZonedRegister register : zones.registers()) {
             List<Operation> operations = undecided.get(register.key());
             if (operations == null || UniqueQueue.fits(operations)) {
                 continue;
@@ -146,7 +146,7 @@ public final class Linearizable extends AbstractChecker {
     /** The first contradiction in any register. */
     private static @Nullable Clash firstClash(Zones zones) {
         return zones.registers().stream()
-                .map(Register::clash)
+                .map(ZonedRegister::clash)
                 .filter(Objects::nonNull)
                 .min(Comparator.comparingLong((Clash clash) -> clash.stuck().returnedNanos())
                         .thenComparingInt(clash -> clash.stuck().id()))
@@ -156,7 +156,7 @@ public final class Linearizable extends AbstractChecker {
     /** The registers that are certainly linearizable without a search. */
     public static Set<String> registers(Dossier run) {
         Set<String> certain = new LinkedHashSet<>();
-        for (Register register : run.answer(Zones.QUESTION).registers()) {
+        for (ZonedRegister register : run.answer(Zones.QUESTION).registers()) {
             if (!register.isUndecidedOrBroken()) {
                 certain.add(register.key());
             }
@@ -172,7 +172,7 @@ public final class Linearizable extends AbstractChecker {
     /** By key, the operations on objects that zones cannot decide. */
     private static Map<String, List<Operation>> undecided(History history, Zones zones) {
         Map<String, List<Operation>> byKey = new TreeMap<>();
-        for (Register register : zones.registers()) {
+        for (ZonedRegister register : zones.registers()) {
             if (register.undecided()) {
                 byKey.put(register.key(), new ArrayList<>());
             }
@@ -252,7 +252,7 @@ public final class Linearizable extends AbstractChecker {
     private static List<Operation> minimalProof(
             EncodedCalls encoded, Found found, List<Operation> timed) {
         BitSet core = new BitSet();
-        Contradiction.within(encoded, found).forEach(call -> core.set(call.operation()));
+        ContradictingCalls.within(encoded, found).forEach(call -> core.set(call.operation()));
         return Lists.filter(timed, operation -> core.get(operation.id()));
     }
 

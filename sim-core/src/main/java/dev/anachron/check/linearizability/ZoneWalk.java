@@ -1,7 +1,7 @@
 package dev.anachron.check.linearizability;
 
-import static dev.anachron.check.linearizability.Clusters.INITIAL;
-import static dev.anachron.check.linearizability.Clusters.NONE;
+import static dev.anachron.check.linearizability.ZoneClusters.INITIAL;
+import static dev.anachron.check.linearizability.ZoneClusters.NONE;
 
 import dev.anachron.base.SimTime;
 
@@ -22,7 +22,7 @@ import dev.anachron.base.SimTime;
  */
 final class ZoneWalk {
     private final Entries entries;
-    private final Clusters clusters = new Clusters();
+    private final ZoneClusters clusters = new ZoneClusters();
     private final Returns open = new Returns();
     /** The cluster with the latest first return. */
     private int tail;
@@ -34,7 +34,7 @@ final class ZoneWalk {
     }
 
     /** Judges a register. Does nothing if it is linearizable. */
-    void through(Register register) {
+    void through(ZonedRegister register) {
         clusters.clear(register.writes() + 1);
         open.clear();
         tail = INITIAL;
@@ -51,7 +51,7 @@ final class ZoneWalk {
         close(register, SimTime.NEVER);
     }
 
-    private void open(Register register, int entry) {
+    private void open(ZonedRegister register, int entry) {
         if (entries.foreign(entry)) {
             register.leave();
             return;
@@ -79,7 +79,7 @@ final class ZoneWalk {
     }
 
     /** Handles all returns before a moment. */
-    private void close(Register register, long moment) {
+    private void close(ZonedRegister register, long moment) {
         while (!register.isUndecidedOrBroken() && !open.isEmpty() && open.firstNanos() < moment) {
             int cluster = open.firstCluster();
             int entry = open.firstOperation();
@@ -93,7 +93,7 @@ final class ZoneWalk {
 
     /**
      * Handles a return. Returns a cluster that contradicts that of the operation, or
-     * {@link Clusters#NONE}.
+     * {@link ZoneClusters#NONE}.
      */
     private int close(int cluster, int entry) {
         noteCall(cluster, entry);
@@ -109,7 +109,7 @@ final class ZoneWalk {
      * The contradiction of two clusters. It begins with the first write of their values, since a
      * read cannot return a value earlier. The initial value exists from the start.
      */
-    private Clash clash(Register register, int stuck, int ownCluster, int otherCluster) {
+    private Clash clash(ZonedRegister register, int stuck, int ownCluster, int otherCluster) {
         int first = Math.min(clusters.writer[ownCluster], clusters.writer[otherCluster]);
         return new Clash(
                 entries,

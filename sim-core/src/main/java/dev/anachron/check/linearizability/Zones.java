@@ -40,8 +40,8 @@ import java.util.TreeMap;
 final class Zones {
     static final Question<Zones> QUESTION = run -> of(run.history()).leavingCounters(run);
 
-    private final SortedMap<String, Register> registers = new TreeMap<>();
-    private final Map<String, Register> byKey = new LinkedHashMap<>();
+    private final SortedMap<String, ZonedRegister> registers = new TreeMap<>();
+    private final Map<String, ZonedRegister> byKey = new LinkedHashMap<>();
 
     private Zones() {}
 
@@ -60,7 +60,7 @@ final class Zones {
 
     /** Leaves to the search any counter whose read of 0 seemed wrong: it looks like a register at first, but 0 needs no write. */
     private Zones leavingCounters(Dossier run) {
-        for (Register register : registers.values()) {
+        for (ZonedRegister register : registers.values()) {
             Clash clash = register.clash();
             if (clash != null
                     && clash.stuck().value().equals(Value.of(0))
@@ -72,19 +72,19 @@ final class Zones {
     }
 
     /** Every object of the history, in order of name. */
-    Collection<Register> registers() {
+    Collection<ZonedRegister> registers() {
         return registers.values();
     }
 
     private Entries entries(List<Operation> operations) {
         int[] objectOf = new int[operations.size()];
-        Register register = null;
+        ZonedRegister register = null;
         int place = 0;
         int last = 0;
         for (Operation operation : operations) {
             String key = operation.command().key();
             if (register == null || !register.key().equals(key)) {
-                register = byKey.computeIfAbsent(key, name -> new Register(name, byKey.size()));
+                register = byKey.computeIfAbsent(key, name -> new ZonedRegister(name, byKey.size()));
             }
             boolean counts = !register.foreign() && Entries.counts(operation);
             if (counts) {
@@ -95,7 +95,7 @@ final class Zones {
         }
         int[] begins = new int[byKey.size()];
         int end = 0;
-        for (Register laidOut : byKey.values()) {
+        for (ZonedRegister laidOut : byKey.values()) {
             begins[laidOut.number()] = end;
             laidOut.beginAt(end);
             end = laidOut.end();

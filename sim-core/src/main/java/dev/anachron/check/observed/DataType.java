@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** How the values of one object show its changes. */
-sealed interface DataType permits Register, Counter, Elements {
+sealed interface DataType permits ObservedRegister, ObservedCounter, ObservedItems {
 
     /** Compares a read with the changes before it; null if its value does not tell. Reads must come in the order of their calls. */
     @Nullable

@@ -67,7 +67,7 @@ public final class ObservedLosses {
             if (read.missed() > 0
                     && (faults
                             || read.staleNanos() >= SettlingTimes.OF_NODE_NANOS
-                            || object.type() instanceof Counter)) {
+                            || object.type() instanceof ObservedCounter)) {
                 return true;
             }
         }
@@ -84,7 +84,7 @@ public final class ObservedLosses {
             if (first == null) {
                 continue;
             }
-            Object overwritten = object.type() instanceof Register ? first.id() : "";
+            Object overwritten = object.type() instanceof ObservedRegister ? first.id() : "";
             boolean calm = SettlingTimes.of(run).isCalm(read, SettlingTimes.OF_NODE_NANOS);
             if (tried.add(
                     List.of(SettlingTimes.node(read), read.client().owner(), overwritten, calm))) {
@@ -92,7 +92,7 @@ public final class ObservedLosses {
             }
         }
         // The additions that an early sum lacks may explain a later sum, too.
-        if (object.type() instanceof Counter) {
+        if (object.type() instanceof ObservedCounter) {
             Collections.reverse(deciding);
         }
         for (int i : deciding) {
@@ -133,7 +133,7 @@ public final class ObservedLosses {
             return;
         }
         // Replicas that have not merged yet may each have a part of a sum.
-        if (object.type() instanceof Counter && !isOneSum(object, last)) {
+        if (object.type() instanceof ObservedCounter && !isOneSum(object, last)) {
             return;
         }
         addLosses(
@@ -156,7 +156,7 @@ public final class ObservedLosses {
             ObservedObject object, int from, Predicate<Operation> eligible) {
         Set<Operation> lacked = new LinkedHashSet<>(neverShownFrom(object, from, eligible));
         Set<NodeId> asked = new TreeSet<>();
-        for (int i = from; i < object.reads().size() && !(object.type() instanceof Counter); i++) {
+        for (int i = from; i < object.reads().size() && !(object.type() instanceof ObservedCounter); i++) {
             boolean isFirstOfNode =
                     asked.add(SettlingTimes.node(object.reads().get(i).read()));
             if (isFirstOfNode && i > from && !lacked.isEmpty()) {
@@ -210,7 +210,7 @@ public final class ObservedLosses {
                     object.reads().get(from).read());
         } else if (from > 0 && !run.history().circumstances().leaderless()) {
             Operation last = object.reads().get(from - 1).read();
-            boolean nodeIsKnown = last.servedBy() != null || !(object.type() instanceof Register);
+            boolean nodeIsKnown = last.servedBy() != null || !(object.type() instanceof ObservedRegister);
             addLosses(
                     neverShownFrom(
                             object,

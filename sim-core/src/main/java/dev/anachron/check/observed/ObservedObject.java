@@ -64,9 +64,9 @@ record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads
     private static @Nullable DataType type(Accesses accesses, Dossier run) {
         ObjectKind kind = accesses.kind(run);
         return switch (kind) {
-            case ObjectKind.Counter _ -> new Counter(accesses, run);
-            case ObjectKind.Register _ -> new Register(accesses);
-            default -> kind.hasItems() ? new Elements(accesses, kind) : null;
+            case ObjectKind.Counter _ -> new ObservedCounter(accesses, run);
+            case ObjectKind.Register _ -> new ObservedRegister(accesses);
+            default -> kind.hasItems() ? new ObservedItems(accesses, kind) : null;
         };
     }
 
@@ -93,7 +93,7 @@ record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads
             return firstIndex(reads, read -> history.isFinal(read.read()));
         }
         Operation last = reads.getLast().read();
-        boolean decides = !(type instanceof Register)
+        boolean decides = !(type instanceof ObservedRegister)
                 && !accesses.ofTransactions()
                 && (acknowledged().allMatch(operation -> operation.precedes(last))
                         || acknowledged()

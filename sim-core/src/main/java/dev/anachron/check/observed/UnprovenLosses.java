@@ -44,7 +44,7 @@ public final class UnprovenLosses {
                 object -> object.acknowledged().findAny().isPresent());
         return run.clientsOnly()
                 ? changed.stream()
-                        .anyMatch(object -> !(object.type() instanceof Register)
+                        .anyMatch(object -> !(object.type() instanceof ObservedRegister)
                                 && object.firstFinalRead(run.history())
                                         < object.reads().size())
                 : changed.stream().allMatch(this::isConfirmed)

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Works out, for {@link Propagation}, which changes an ambiguous answer certainly includes, and
  * which it certainly lacks. An answer is ambiguous if several sets of changes could give it, like
- * the sum of a counter. A slot holds the changes of one object by one chain (see {@link Writers}).
+ * the sum of a counter. A slot holds the changes of one object by one chain (see {@link ChangesByChain}).
  *
  * <ul>
  *   <li>A value or an item that only one client left proves the first change that left it.
@@ -33,7 +33,7 @@ final class AmbiguousAnswers {
     private static final int[] NOTHING = {};
 
     private final Dependencies deps;
-    private final Writers writers;
+    private final ChangesByChain writers;
     private final Kind[] kinds;
     /** Whether a change brings its client's earlier changes with it, as under monotonic writes. */
     private final boolean includesEarlier;

@@ -97,7 +97,7 @@ public final class AmbiguousReads {
             return initial;
         }
         return deps.shared(CHOICE)
-                .filter(chosen -> Reads.thinAir(chosen) == null)
+                .filter(chosen -> ConstrainingReads.thinAir(chosen) == null)
                 .map(decide)
                 .filter(verdict -> verdict.status() == Status.VALID)
                 .orElse(initial);

@@ -88,7 +88,7 @@ public final class Dependencies {
     private final long[] firstChangeNanos;
     private final Knowledge knowledge;
     private final Map<Derivation<?>, Object> sharedResults = new LinkedHashMap<>();
-    private @Nullable Writers writers;
+    private @Nullable ChangesByChain writers;
 
     /** A way to compute something from dependencies. Each should be a constant, since it is the key of its result. */
     interface Derivation<T> {
@@ -227,9 +227,9 @@ public final class Dependencies {
     }
 
     /** Which chains change which object. */
-    public Writers writers() {
+    public ChangesByChain writers() {
         if (writers == null) {
-            writers = new Writers(chains, object, change, objects());
+            writers = new ChangesByChain(chains, object, change, objects());
         }
         return writers;
     }

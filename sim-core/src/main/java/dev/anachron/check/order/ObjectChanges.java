@@ -32,14 +32,14 @@ final class ObjectChanges {
 
     private final NavigableMap<Version, Integer> byVersion = new TreeMap<>();
     final ObjectKind kind;
-    private final Elements elements;
+    private final SeenElements elements;
 
     /** When the first change was invoked. */
     long firstChangeNanos = SimTime.NEVER;
 
     ObjectChanges(ObjectKind kind) {
         this.kind = kind;
-        this.elements = new Elements(kind);
+        this.elements = new SeenElements(kind);
         byValue.put(Value.NIL, Source.INITIAL);
     }
 
@@ -72,7 +72,7 @@ final class ObjectChanges {
 
     /** The elements of an object that only grows, if its reads tell which changes they saw; otherwise null. */
     @Nullable
-    Elements elements() {
+    SeenElements elements() {
         return elements.areToldByReads() ? elements : null;
     }
 

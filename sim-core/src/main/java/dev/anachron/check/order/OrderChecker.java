@@ -35,7 +35,7 @@ public abstract class OrderChecker extends AbstractChecker {
 
     /** The verdict on any history. */
     public Verdict check(Dependencies dependencies) {
-        Verdict thinAir = Reads.thinAir(dependencies);
+        Verdict thinAir = ConstrainingReads.thinAir(dependencies);
         if (thinAir != null) {
             return thinAir;
         } else if (needsClocks() && Clocks.tooLarge(dependencies)) {

@@ -1,6 +1,6 @@
 package dev.anachron.check.order;
 
-import dev.anachron.check.order.Cycle.PathStep;
+import dev.anachron.check.order.ShortestCycle.PathStep;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +130,7 @@ final class Predecessors {
         while (current != seen) {
             int next = reachedFrom[current];
             if (throughRead[current] >= 0 && throughRead[current] != next) {
-                steps.add(new PathStep(current, throughRead[current], Cycle.SESSION));
+                steps.add(new PathStep(current, throughRead[current], ShortestCycle.SESSION));
                 current = throughRead[current];
             } else {
                 // many changes of one counter or set in the store's order are one step
@@ -140,7 +140,7 @@ final class Predecessors {
                     next = reachedFrom[next];
                 }
             }
-            steps.add(new PathStep(current, next, Cycle.SESSION));
+            steps.add(new PathStep(current, next, ShortestCycle.SESSION));
             current = next;
         }
         return steps;

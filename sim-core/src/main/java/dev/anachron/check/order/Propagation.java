@@ -2,7 +2,7 @@ package dev.anachron.check.order;
 
 import dev.anachron.base.Command;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.order.Cycle.PathStep;
+import dev.anachron.check.order.ShortestCycle.PathStep;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -81,7 +81,7 @@ public final class Propagation {
             long budget) {
         this.budget = budget;
         this.deps = deps;
-        Writers writers = deps.writers();
+        ChangesByChain writers = deps.writers();
         this.ambiguous = ambiguous;
         this.answers =
                 ambiguous == null ? deps.shared(Answers.CERTAIN) : new Answers(deps, ambiguous);
@@ -256,8 +256,8 @@ public final class Propagation {
     /** The steps from a change to the read in which it is due. */
     private List<PathStep> pathToRead(Due due, int read) {
         List<PathStep> steps = predecessors.path(due.change(), due.seen());
-        steps.add(new PathStep(due.seen(), due.witness(), Cycle.SESSION));
-        steps.add(new PathStep(due.witness(), read, Cycle.SESSION));
+        steps.add(new PathStep(due.seen(), due.witness(), ShortestCycle.SESSION));
+        steps.add(new PathStep(due.witness(), read, ShortestCycle.SESSION));
         return steps;
     }
 

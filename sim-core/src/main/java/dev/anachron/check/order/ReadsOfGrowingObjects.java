@@ -26,7 +26,7 @@ public final class ReadsOfGrowingObjects {
 
     private final Order order;
     private final Dependencies deps;
-    private final Writers writers;
+    private final ChangesByChain writers;
 
     /** By change, 1 + the number of the last marked read that shows it; 0 if none does. */
     private final int[] shownBy;

@@ -37,7 +37,7 @@ public final class Saturation {
 
     private final Order order;
     private final Dependencies deps;
-    private final Writers writers;
+    private final ChangesByChain writers;
     private final int[] reads;
     private final boolean bothWays;
 

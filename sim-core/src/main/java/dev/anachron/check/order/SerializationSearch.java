@@ -45,7 +45,7 @@ final class SerializationSearch {
     private final BitSet placed = new BitSet();
     private final BitSet free = new BitSet();
     private final ValueContents values;
-    private final Contents[] contents;
+    private final ObjectContents[] contents;
     private final int[] held;
 
     /** By object and value, how many changes that leave the value are not placed yet. */
@@ -119,10 +119,10 @@ final class SerializationSearch {
         this.sums = new AwaitedSums(goal);
         this.urgency = new int[deps.size()];
         this.values = new ValueContents(goal, unknownSwaps, work);
-        this.contents = new Contents[deps.objects()];
+        this.contents = new ObjectContents[deps.objects()];
         this.held = new int[deps.objects()];
         this.isRegister = new boolean[deps.objects()];
-        Arrays.fill(held, Contents.INITIAL);
+        Arrays.fill(held, ObjectContents.INITIAL);
         Arrays.fill(isRegister, true);
         for (int object = 0; object < held.length; object++) {
             unplaced.add(new LinkedHashMap<>());

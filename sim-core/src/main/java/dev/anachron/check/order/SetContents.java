@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The contents of a set whose items clients only insert, remove and read. */
-final class SetContents implements Contents {
+final class SetContents implements ObjectContents {
     private final Serialization goal;
     private final WorkBudget work;
     private final NumberedSets sets = new NumberedSets();

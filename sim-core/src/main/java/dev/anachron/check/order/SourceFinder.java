@@ -147,7 +147,7 @@ final class SourceFinder {
             Operation operation = kept.get(i);
             change[i] = !operation.isRead() && !Operations.isRefused(operation);
             ObjectChanges changes = byObject.get(object.get(i));
-            Elements elements = operation.isRead() && !byStore ? changes.elements() : null;
+            SeenElements elements = operation.isRead() && !byStore ? changes.elements() : null;
             source[i] = elements != null && mayShowChanges(operation, elements)
                     ? shownChanges(i, elements)
                     : source(operation, changes);
@@ -213,12 +213,12 @@ final class SourceFinder {
     }
 
     /** False for siblings (concurrent values) that were all written, since they are not one list or set whose changes could be named. */
-    private static boolean mayShowChanges(Operation read, Elements elements) {
+    private static boolean mayShowChanges(Operation read, SeenElements elements) {
         return !(read.value() instanceof Value.Siblings siblings
                 && siblings.values().stream().allMatch(value -> elements.shown(value) != null));
     }
 
-    private int shownChanges(int read, Elements elements) {
+    private int shownChanges(int read, SeenElements elements) {
         int[] changes = elements.shown(kept.get(read).value());
         if (changes == null) {
             return Source.THIN_AIR;

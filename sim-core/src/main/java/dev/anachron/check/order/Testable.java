@@ -79,7 +79,7 @@ public final class Testable {
 
     /** Whether some session had learnt of a change of an object before it read the object. */
     public static boolean byPast(Dependencies deps, int[] reads, Clocks clocks) {
-        Writers writers = deps.writers();
+        ChangesByChain writers = deps.writers();
         for (int read : reads) {
             int place = deps.place(read);
             if (place == 1) {

@@ -12,11 +12,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link Contents} for objects of any type: it numbers whole values, and applies commands to them.
+ * {@link ObjectContents} for objects of any type: it numbers whole values, and applies commands to them.
  * Each copy and comparison is charged to the work budget, except the first copy for each change,
  * which the store also had to make.
  */
-final class ValueContents implements Contents {
+final class ValueContents implements ObjectContents {
     /** Comparing takes less time than copying and hashing, and no memory. */
     private static final int COMPARISONS_PER_UNIT = 8;
 

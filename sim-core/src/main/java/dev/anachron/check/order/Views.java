@@ -52,7 +52,7 @@ public final class Views {
     private final Dependencies deps;
     private final Order changes;
     private final Clocks clocks;
-    private final Writers writers;
+    private final ChangesByChain writers;
     private final int chainCount;
     private final int[] emptyPast;
     /** By operation, its place in an order of all changes that fits the edges found so far. */
@@ -139,7 +139,7 @@ public final class Views {
     /** Without a cycle there is a view, unless overlapping reads of registers leave a choice. */
     private @Nullable Verdict saturated(Order order, int client) {
         ClientOrder clients = deps.clientOrder();
-        int[] binding = Reads.binding(deps, client);
+        int[] binding = ConstrainingReads.binding(deps, client);
         boolean choice = clients.isOpen(client) && binding.length > 0;
         ReadsOfGrowingObjects.around(order, clients.select(client, deps::shows));
         Saturation.Outcome outcome =
@@ -204,7 +204,7 @@ public final class Views {
     }
 
     private Verdict broken(Order order, int client) {
-        new Saturation(order, Reads.binding(deps, client), false)
+        new Saturation(order, ConstrainingReads.binding(deps, client), false)
                 .run(Integer.MAX_VALUE, Integer.MAX_VALUE);
         return Witness.circular(order);
     }

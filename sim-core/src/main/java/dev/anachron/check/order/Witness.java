@@ -6,7 +6,7 @@ import dev.anachron.base.Value;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.order.Cycle.PathStep;
+import dev.anachron.check.order.ShortestCycle.PathStep;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 
@@ -49,7 +49,7 @@ public final class Witness {
      * @param outsideSteps by edge, the steps from its start to its read; empty if the order has them
      */
     static Verdict circular(Order order, IntFunction<List<PathStep>> outsideSteps) {
-        return new Witness(order, outsideSteps).cycle(Cycle.shortest(order));
+        return new Witness(order, outsideSteps).cycle(ShortestCycle.shortest(order));
     }
 
     /**
@@ -158,7 +158,7 @@ public final class Witness {
     }
 
     private List<PathStep> pathBefore(int from, int to, int edge) {
-        return Objects.requireNonNullElse(Cycle.path(order, from, to, edge), List.of());
+        return Objects.requireNonNullElse(ShortestCycle.path(order, from, to, edge), List.of());
     }
 
     /** Words a cycle that one read causes: {@code c1 read x → nil, after it had read y → 1, which c2 wrote after it had read x → 1}. */

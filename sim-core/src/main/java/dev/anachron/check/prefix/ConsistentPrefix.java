@@ -3,10 +3,10 @@ package dev.anachron.check.prefix;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.order.AmbiguousReads;
 import dev.anachron.check.order.Clocks;
+import dev.anachron.check.order.ConstrainingReads;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
-import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.ReadsOfGrowingObjects;
 import dev.anachron.check.order.Serialization;
 import dev.anachron.check.order.Testable;
@@ -64,12 +64,12 @@ public final class ConsistentPrefix extends OrderChecker {
         boolean mayBeUncertain = deps.knowledge().byStore() || deps.knowledge().opaque();
         String doubt = mayBeUncertain ? deps.knowledge().ofReads() : null;
         if (deps.knowledge().shown() && Testable.byContents(deps)) {
-            return Reads.kept(
+            return ConstrainingReads.kept(
                     doubt, true, "All that was read is a beginning of one order of changes.");
         }
         return deps.knowledge().byStore() && Testable.byTwoChanges(deps)
-                ? Reads.kept(doubt, true, "All changes fit one order that keeps each client's.")
-                : Reads.kept(
+                ? ConstrainingReads.kept(doubt, true, "All changes fit one order that keeps each client's.")
+                : ConstrainingReads.kept(
                         doubt,
                         false,
                         deps.knowledge().shown()

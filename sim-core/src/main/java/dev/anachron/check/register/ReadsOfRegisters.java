@@ -5,7 +5,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.ProgramOrder;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.register.Register.Breach;
+import dev.anachron.check.register.RegisterWrites.Breach;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
@@ -24,7 +24,7 @@ public abstract class ReadsOfRegisters extends AbstractChecker {
     }
 
     /** Whether the promise covers this read, so that its value must be checked. */
-    abstract boolean binds(Register register, Operation read);
+    abstract boolean binds(RegisterWrites register, Operation read);
 
     @Override
     public final boolean concerns(History history) {
@@ -32,7 +32,7 @@ public abstract class ReadsOfRegisters extends AbstractChecker {
     }
 
     private static boolean hasRegister(Collection<History> objects) {
-        return objects.stream().anyMatch(object -> Register.is(object.operations()));
+        return objects.stream().anyMatch(object -> RegisterWrites.is(object.operations()));
     }
 
     @Override
@@ -43,7 +43,7 @@ public abstract class ReadsOfRegisters extends AbstractChecker {
         }
         long judged = 0;
         for (History ofObject : run.byObject()) {
-            Register register = Register.of(ProgramOrder.moved(ofObject.operations()));
+            RegisterWrites register = RegisterWrites.of(ProgramOrder.moved(ofObject.operations()));
             if (register == null) {
                 continue;
             }

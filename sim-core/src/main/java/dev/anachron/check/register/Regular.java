@@ -16,7 +16,7 @@ public final class Regular extends ReadsOfRegisters {
     }
 
     @Override
-    boolean binds(Register register, Operation read) {
+    boolean binds(RegisterWrites register, Operation read) {
         return true;
     }
 }

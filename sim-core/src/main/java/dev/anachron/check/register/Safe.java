@@ -16,7 +16,7 @@ public final class Safe extends ReadsOfRegisters {
     }
 
     @Override
-    boolean binds(Register register, Operation read) {
+    boolean binds(RegisterWrites register, Operation read) {
         return !register.contended(read);
     }
 }

@@ -6,11 +6,11 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.AmbiguousReads;
 import dev.anachron.check.order.Clocks;
+import dev.anachron.check.order.ConstrainingReads;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.InterleavingSearch;
 import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
-import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.ReadsOfGrowingObjects;
 import dev.anachron.check.order.Saturation;
 import dev.anachron.check.order.Serialization;
@@ -76,7 +76,7 @@ public final class Sequential extends OrderChecker {
 
     private Verdict decide(Dependencies deps, Order order) {
         ReadsOfGrowingObjects.around(order, ReadsOfGrowingObjects.reads(deps));
-        Saturation saturation = new Saturation(order, Reads.binding(deps), true);
+        Saturation saturation = new Saturation(order, ConstrainingReads.binding(deps), true);
         Saturation.Outcome outcome = saturation.run(MAX_ROUNDS, MAX_EDGES);
         if (outcome == Saturation.Outcome.CIRCULAR) {
             return Witness.circular(order);
@@ -88,7 +88,7 @@ public final class Sequential extends OrderChecker {
                 Verdict.invalid(
                         "No order of all operations keeps that of every client and gives what they read ("
                                 + search.steps() + " steps tried).",
-                        Witness.evidence(deps, Reads.telling(deps)));
+                        Witness.evidence(deps, ConstrainingReads.telling(deps)));
             case OPEN ->
                 Verdict.unknown("Undecided: the search for an order had used up its budget after "
                         + search.steps() + " steps.");
@@ -105,13 +105,13 @@ public final class Sequential extends OrderChecker {
         int[] sorted = order.sorted();
         String reason = "It follows from linearizable, which holds.";
         return sorted != null
-                        && !Testable.byPast(deps, Reads.telling(deps), Clocks.of(order, sorted))
+                        && !Testable.byPast(deps, ConstrainingReads.telling(deps), Clocks.of(order, sorted))
                 ? Verdict.untested(reason)
                 : Verdict.valid(reason);
     }
 
     private static Verdict kept(Dependencies deps, Clocks clocks) {
-        return Reads.allFit(
+        return ConstrainingReads.allFit(
                 deps,
                 reads -> Testable.byPast(deps, reads, clocks),
                 "fit one order of all operations.");

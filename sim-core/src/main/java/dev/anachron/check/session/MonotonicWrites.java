@@ -4,6 +4,7 @@ import dev.anachron.base.VersionNotation;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.AmbiguousReads;
+import dev.anachron.check.order.ConstrainingReads;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Guarantee;
 import dev.anachron.check.order.HiddenBreaches;
@@ -12,7 +13,6 @@ import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.PredecessorRule;
 import dev.anachron.check.order.Propagation;
-import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.RepeatedChange;
 import dev.anachron.check.order.Serialization;
 import dev.anachron.check.order.SessionSearch;
@@ -68,8 +68,8 @@ public final class MonotonicWrites extends OrderChecker {
 
     private static Verdict inEachRead(Dependencies deps, Verdict first, @Nullable String doubt) {
         Verdict found = SessionSearch.settle(deps, first, doubt, Guarantee.MONOTONIC_WRITES);
-        return Sessions.untestedUnless(
-                first.status() != Status.UNKNOWN || Sessions.changeTwice(deps.history()),
+        return TestedGuarantees.untestedUnless(
+                first.status() != Status.UNKNOWN || TestedGuarantees.changeTwice(deps.history()),
                 found,
                 "no client made two changes.");
     }
@@ -101,7 +101,7 @@ public final class MonotonicWrites extends OrderChecker {
             return lacking;
         }
         if (HiddenBreaches.possible(deps)) {
-            return Reads.kept(deps.knowledge().ofSources(), false, "");
+            return ConstrainingReads.kept(deps.knowledge().ofSources(), false, "");
         }
         Verdict inOrder = inOrder(deps);
         return inOrder.status() == Status.VALID && !inOrder.tested() && propagation.tested()
@@ -118,9 +118,9 @@ public final class MonotonicWrites extends OrderChecker {
         if (deps.knowledge().opaque() || deps.knowledge().shown()) {
             String doubt = deps.knowledge().opaque() ? deps.knowledge().ofReads() : null;
             return changedTwice && deps.knowledge().shown()
-                    ? Reads.kept(
+                    ? ConstrainingReads.kept(
                             doubt, true, "No read showed the changes of a client in another order.")
-                    : Reads.kept(
+                    : ConstrainingReads.kept(
                             doubt,
                             false,
                             "no read shows in which order a client changed an object.");

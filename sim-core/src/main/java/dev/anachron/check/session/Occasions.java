@@ -79,14 +79,14 @@ public final class Occasions {
         Predicate<Operation> readOfValue =
                 read.and(operation -> !operation.value().equals(Value.NIL));
         return switch (model) {
-            case "read-your-writes" -> Sessions.follows(history, change, read, true);
-            case "monotonic-reads" -> Sessions.follows(history, readOfValue, read, true);
-            case "writes-follow-reads" -> Sessions.follows(history, readOfValue, change, false);
+            case "read-your-writes" -> TestedGuarantees.follows(history, change, read, true);
+            case "monotonic-reads" -> TestedGuarantees.follows(history, readOfValue, read, true);
+            case "writes-follow-reads" -> TestedGuarantees.follows(history, readOfValue, change, false);
             default ->
                 MODELS_NEEDING_TWO_CHANGES.contains(model)
-                        ? Sessions.follows(history, change, change, true)
+                        ? TestedGuarantees.follows(history, change, change, true)
                                 && history.operations().stream().anyMatch(read)
-                        : Sessions.follows(history, readOfValue.or(change), read, true);
+                        : TestedGuarantees.follows(history, readOfValue.or(change), read, true);
         };
     }
 }

@@ -3,10 +3,10 @@ package dev.anachron.check.session;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.order.AmbiguousReads;
 import dev.anachron.check.order.Clocks;
+import dev.anachron.check.order.ConstrainingReads;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
-import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.Serialization;
 import dev.anachron.check.order.Testable;
 import dev.anachron.check.order.Views;
@@ -44,7 +44,7 @@ public final class Pram extends OrderChecker {
     }
 
     private static Verdict kept(Dependencies deps) {
-        return Reads.allFit(
+        return ConstrainingReads.allFit(
                 deps,
                 reads -> Testable.bySession(deps, reads),
                 "each fit the order of every client.");

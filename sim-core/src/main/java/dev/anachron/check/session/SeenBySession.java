@@ -4,12 +4,12 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.order.ConstrainingReads;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.Guarantee;
 import dev.anachron.check.order.IntList;
 import dev.anachron.check.order.LaterChanges;
-import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.SessionSearch;
 import dev.anachron.check.order.Source;
 import dev.anachron.check.order.Witness;
@@ -65,7 +65,7 @@ final class SeenBySession {
         return settled(
                 deps,
                 Guarantee.MONOTONIC_READS,
-                Sessions::readTwice,
+                TestedGuarantees::readTwice,
                 "no client read the same object twice.");
     }
 
@@ -73,7 +73,7 @@ final class SeenBySession {
         return settled(
                 deps,
                 Guarantee.READ_YOUR_WRITES,
-                Sessions::readAfterChange,
+                TestedGuarantees::readAfterChange,
                 "no client read what it had written.");
     }
 
@@ -85,12 +85,12 @@ final class SeenBySession {
             return first;
         }
         Verdict searched = SessionSearch.settle(deps, first, deps.knowledge().ofReads(), guarantee);
-        return Sessions.untestedUnless(isTested.test(deps.history()), searched, untested);
+        return TestedGuarantees.untestedUnless(isTested.test(deps.history()), searched, untested);
     }
 
     private static Verdict judge(Dependencies deps, boolean ofOwnChanges, String untested) {
         boolean byStore = deps.knowledge().byStore();
-        Verdict broken = Reads.thinAir(deps);
+        Verdict broken = ConstrainingReads.thinAir(deps);
         broken = broken == null ? LaterChanges.seen(deps) : broken;
         SeenBySession seen = new SeenBySession(deps);
         if (broken == null && !byStore) {
@@ -107,11 +107,11 @@ final class SeenBySession {
     }
 
     private Verdict kept(String untested) {
-        return Reads.kept(
+        return ConstrainingReads.kept(
                 deps.knowledge().ofReads(),
                 tested,
                 tested
-                        ? "None of " + Reads.count(Reads.telling(deps)) + " violated it."
+                        ? "None of " + ConstrainingReads.count(ConstrainingReads.telling(deps)) + " violated it."
                         : untested);
     }
 

@@ -3,6 +3,7 @@ package dev.anachron.check.session;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.AmbiguousReads;
+import dev.anachron.check.order.ConstrainingReads;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Guarantee;
 import dev.anachron.check.order.IntList;
@@ -10,7 +11,6 @@ import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.PredecessorRule;
 import dev.anachron.check.order.Propagation;
-import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.SessionSearch;
 import dev.anachron.check.order.Witness;
 import java.util.Arrays;
@@ -143,10 +143,10 @@ public final class WritesFollowReads extends OrderChecker {
         }
         Verdict written = SessionSearch.settle(
                 deps, chosen, deps.knowledge().ofSources(), Guarantee.WRITTEN_VALUES);
-        boolean tested = Sessions.changeAfterRead(deps.history());
+        boolean tested = TestedGuarantees.changeAfterRead(deps.history());
         return tested && !SessionSearch.contests(written)
                 ? chosen
-                : Sessions.untestedUnless(tested, written, UNTESTED);
+                : TestedGuarantees.untestedUnless(tested, written, UNTESTED);
     }
 
     @Override
@@ -172,7 +172,7 @@ public final class WritesFollowReads extends OrderChecker {
             return lacking;
         }
         boolean tested = demanded.tested || propagation.tested();
-        return Reads.kept(
+        return ConstrainingReads.kept(
                 deps.knowledge().ofSources(),
                 tested,
                 tested ? "Every change comes after what its client had read." : UNTESTED);

@@ -5,7 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.linearizability.Linearizable;
-import dev.anachron.check.staleness.Clusters.Cluster;
+import dev.anachron.check.staleness.SortedClusters.Cluster;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class Atomicity {
     private static final Question<List<Atomicity>> QUESTION = Atomicity::find;
 
-    private static final Atomicity LINEARIZABLE = new Atomicity(Clusters.NONE, List.of());
+    private static final Atomicity LINEARIZABLE = new Atomicity(SortedClusters.NONE, List.of());
 
-    private final Clusters clusters;
+    private final SortedClusters clusters;
     private final List<Operation> operations;
     private long deltaNanos = -1;
 
-    private Atomicity(Clusters clusters, List<Operation> operations) {
+    private Atomicity(SortedClusters clusters, List<Operation> operations) {
         this.clusters = clusters;
         this.operations = operations;
     }
@@ -46,7 +46,7 @@ public final class Atomicity {
                 registers.add(LINEARIZABLE);
                 continue;
             }
-            Clusters clusters = Clusters.of(ofKey.operations());
+            SortedClusters clusters = SortedClusters.of(ofKey.operations());
             if (clusters != null) {
                 registers.add(new Atomicity(clusters, ofKey.operations()));
             }

@@ -3,9 +3,9 @@ package dev.anachron.check.txn;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.txn.Cycle.Step;
 import dev.anachron.check.txn.Deduction.Order;
 import dev.anachron.check.txn.Deduction.Proof;
+import dev.anachron.check.txn.DependencyCycle.Step;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
@@ -30,13 +30,13 @@ final class AnomalyText {
     private static final int MAX_NAMED_STEPS = 20;
 
     private final Transactions txns;
-    private final Writers writers;
+    private final ValueWriters writers;
     /** By key, the read of its longest list; null until a story needs it. */
     private int @Nullable [] longest;
 
     private final IntUnaryOperator numbers;
 
-    AnomalyText(Transactions txns, Writers writers, IntUnaryOperator numbers) {
+    AnomalyText(Transactions txns, ValueWriters writers, IntUnaryOperator numbers) {
         this.numbers = numbers;
         this.txns = txns;
         this.writers = writers;
@@ -69,7 +69,7 @@ final class AnomalyText {
         for (int transaction : transactions) {
             for (int key : allKeys(transaction)) {
                 int longest = longest(key);
-                if (longest != Writers.NONE && shows(longest, transaction) && appended.add(key)) {
+                if (longest != ValueWriters.NONE && shows(longest, transaction) && appended.add(key)) {
                     keys(proof, writers.owner(longest)).add(key);
                 }
             }
@@ -91,7 +91,7 @@ final class AnomalyText {
         return keys;
     }
 
-    Verdict of(Cycle found) {
+    Verdict of(DependencyCycle found) {
         return of(found, List.of());
     }
 
@@ -100,8 +100,8 @@ final class AnomalyText {
      *
      * @param more other transactions from which the order of its writes follows
      */
-    Verdict of(Cycle found, List<Integer> more) {
-        Cycle cycle = shortened(found);
+    Verdict of(DependencyCycle found, List<Integer> more) {
+        DependencyCycle cycle = shortened(found);
         Map<Integer, String> names = new LinkedHashMap<>();
         String reason = inWords(cycle, names);
         return Verdict.invalid(
@@ -110,19 +110,19 @@ final class AnomalyText {
     }
 
     /** A sentence after a space if a transaction saw the write of one that had not begun; otherwise empty. */
-    private String laterWriter(Cycle cycle) {
+    private String laterWriter(DependencyCycle cycle) {
         for (Step step : shownSteps(cycle)) {
             if (step.why() == Edge.WR && txns.beganAfter(step.from(), step.to())) {
                 String order = " T" + number(step.from()) + " began only after T"
                         + number(step.to()) + " had ended.";
                 return (cycle.has(Edge.TIME) && cycle.size() == 2 ? "" : order)
-                        + txns.initialHint(step.key(), longest(step.key()) != Writers.NONE);
+                        + txns.initialHint(step.key(), longest(step.key()) != ValueWriters.NONE);
             }
         }
         return "";
     }
 
-    private Cycle shortened(Cycle cycle) {
+    private DependencyCycle shortened(DependencyCycle cycle) {
         return cycle.withoutMiddleWriters(
                         step -> appends(step.from(), step.key()).count() <= 1)
                 .fromFirst();
@@ -157,7 +157,7 @@ final class AnomalyText {
     /** The verdict on two writes of one key that fit in neither order, after the deductions that lead there. */
     Verdict of(VersionOrderProblem problem, Proof proof, List<Integer> more) {
         Map<Integer, String> names = new LinkedHashMap<>();
-        List<Cycle> cycles = new ArrayList<>();
+        List<DependencyCycle> cycles = new ArrayList<>();
         StringBuilder reason = new StringBuilder();
         for (Order step : proof.steps()) {
             cycles.add(shortened(step.otherwise()));
@@ -166,8 +166,8 @@ final class AnomalyText {
                     .append(inWords(cycles.getLast(), names))
                     .append(". ");
         }
-        Cycle before = shortened(proof.before());
-        Cycle after = shortened(proof.after());
+        DependencyCycle before = shortened(proof.before());
+        DependencyCycle after = shortened(proof.after());
         cycles.addAll(List.of(before, after));
         reason.append(proof.steps().isEmpty() ? "if " : "If ")
                 .append(order(problem, proof.left(), proof.right()) + ", " + inWords(before, names))
@@ -183,7 +183,7 @@ final class AnomalyText {
                 + txns.text(problem.write(later));
     }
 
-    private String inWords(Cycle cycle, Map<Integer, String> names) {
+    private String inWords(DependencyCycle cycle, Map<Integer, String> names) {
         List<Step> shown = shownSteps(cycle);
         for (Step step : shown) {
             name(step.from(), names);
@@ -199,7 +199,7 @@ final class AnomalyText {
     }
 
     /** The steps of a cycle, or of a long one the first ones and the last. */
-    private static List<Step> shownSteps(Cycle cycle) {
+    private static List<Step> shownSteps(DependencyCycle cycle) {
         List<Step> steps = new ArrayList<>(cycle.steps());
         if (steps.size() > MAX_NAMED_STEPS) {
             steps.subList(MAX_NAMED_STEPS - 1, steps.size() - 1).clear();
@@ -213,8 +213,8 @@ final class AnomalyText {
 
     /** The transaction that read the longest list of a key, if that list shows the step's two appends in order, or only the first. */
     private OptionalInt witness(Step step) {
-        int longest = step.why() == Edge.WW ? longest(step.key()) : Writers.NONE;
-        return longest != Writers.NONE
+        int longest = step.why() == Edge.WW ? longest(step.key()) : ValueWriters.NONE;
+        return longest != ValueWriters.NONE
                         && shows(longest, step.from())
                         && appends(step.from(), step.key()).count() > 0
                         && appends(step.to(), step.key()).count() > 0
@@ -223,7 +223,7 @@ final class AnomalyText {
     }
 
     private int longest(int key) {
-        int[] byKey = longest == null ? Versions.longest(txns) : longest;
+        int[] byKey = longest == null ? VersionChain.longest(txns) : longest;
         longest = byKey;
         return byKey[key];
     }
@@ -235,14 +235,14 @@ final class AnomalyText {
 
     private boolean wrote(int writer, int key, int value) {
         int write = writers.of(key, value);
-        return write != Writers.NONE && writers.owner(write) == writer;
+        return write != ValueWriters.NONE && writers.owner(write) == writer;
     }
 
     private List<Evidence> evidence(
-            Map<Integer, String> names, List<Cycle> cycles, List<Integer> more) {
+            Map<Integer, String> names, List<DependencyCycle> cycles, List<Integer> more) {
         Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
         names.keySet().forEach(transaction -> keys(proof, transaction));
-        for (Cycle cycle : cycles) {
+        for (DependencyCycle cycle : cycles) {
             for (Step step : cycle.steps()) {
                 List<Integer> key = step.why() == Edge.SESSION || step.why() == Edge.TIME
                         ? List.of()
@@ -302,7 +302,7 @@ final class AnomalyText {
         };
     }
 
-    private String reason(Cycle cycle, Map<Integer, String> names) {
+    private String reason(DependencyCycle cycle, Map<Integer, String> names) {
         Step first = cycle.steps().get(0);
         Step last = cycle.steps().get(1);
         if (cycle.size() == 2 && first.why().missed() && last.why() == Edge.WR) {

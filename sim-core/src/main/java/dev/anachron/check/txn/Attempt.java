@@ -31,12 +31,12 @@ public final class Attempt {
         this.operation = operation;
         this.earlier = earlier;
         if (outcome() == Outcome.OK) {
-            Contents.actions(operation).forEach(this::addIfWrite);
+            TransactionContents.actions(operation).forEach(this::addIfWrite);
             return;
         }
         // A write's guards are the "only if" statements before it, which may have stopped it.
         int guards = 0;
-        for (Statement statement : Contents.statements(operation)) {
+        for (Statement statement : TransactionContents.statements(operation)) {
             if (statement instanceof Statement.OnlyIf) {
                 guards++;
             } else if (statement.writes()) {

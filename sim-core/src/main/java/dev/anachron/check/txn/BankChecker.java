@@ -46,8 +46,8 @@ public final class BankChecker extends AbstractChecker {
     private static final Question<List<Operation>> READS =
             run -> run.history().operations().stream()
                     .filter(operation -> operation.ok()
-                            && !Contents.actions(operation).isEmpty()
-                            && Contents.actions(operation).stream()
+                            && !TransactionContents.actions(operation).isEmpty()
+                            && TransactionContents.actions(operation).stream()
                                     .noneMatch(action -> action.kind().writes()))
                     .toList();
 
@@ -74,7 +74,7 @@ public final class BankChecker extends AbstractChecker {
         boolean moves = false;
         for (Operation operation : history.operations()) {
             long sum = 0;
-            for (Statement statement : Contents.statements(operation)) {
+            for (Statement statement : TransactionContents.statements(operation)) {
                 if (statement instanceof Statement.Change change) {
                     sum += change.by();
                     moves = true;
@@ -131,7 +131,7 @@ public final class BankChecker extends AbstractChecker {
     private static List<Operation> audits(Dossier run) {
         SortedSet<String> accounts = new TreeSet<>();
         for (Operation operation : run.history().operations()) {
-            Contents.statements(operation).stream()
+            TransactionContents.statements(operation).stream()
                     .filter(statement -> statement.writes() && operation.outcome() != Outcome.FAIL)
                     .forEach(statement -> accounts.add(statement.target()));
         }
@@ -143,12 +143,12 @@ public final class BankChecker extends AbstractChecker {
                 .ifPresent(read -> accounts.addAll(keys(read)));
         return complete.stream()
                 .filter(read -> keys(read).equals(accounts)
-                        && Contents.actions(read).size() == accounts.size())
+                        && TransactionContents.actions(read).size() == accounts.size())
                 .toList();
     }
 
     private static SortedSet<String> keys(Operation read) {
-        return Contents.actions(read).stream()
+        return TransactionContents.actions(read).stream()
                 .map(Action::key)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -162,7 +162,7 @@ public final class BankChecker extends AbstractChecker {
                                 : state.objects().values().stream()
                                         .map(FinalState.Content::initial),
                         run.history().operations().stream()
-                                .flatMap(operation -> Contents.actions(operation).stream())
+                                .flatMap(operation -> TransactionContents.actions(operation).stream())
                                 .filter(action -> action.kind() == Action.Kind.READ
                                         && action.writer().isEmpty()
                                         && action.version() == 0)
@@ -181,7 +181,7 @@ public final class BankChecker extends AbstractChecker {
         for (Operation read : reads) {
             int number = builder.call(read.process(), read.client().name(), 0);
             builder.returned(number, read.outcome());
-            for (Action action : Contents.actions(read)) {
+            for (Action action : TransactionContents.actions(read)) {
                 long balance = action.value() instanceof Value.Int known ? known.number() : 0;
                 builder.add(
                         Transactions.Kind.READ,

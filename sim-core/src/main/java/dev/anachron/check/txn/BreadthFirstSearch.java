@@ -1,7 +1,7 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.check.order.IntList;
-import dev.anachron.check.txn.Cycle.Step;
+import dev.anachron.check.txn.DependencyCycle.Step;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -38,11 +38,11 @@ final class BreadthFirstSearch {
      * @param spread follows the edges of a place with {@link #reach}, until one closes a cycle
      */
     @Nullable
-    Cycle from(int start, int shorterThan, IntFunction<@Nullable Cycle> spread) {
+    DependencyCycle from(int start, int shorterThan, IntFunction<@Nullable DependencyCycle> spread) {
         queue.cut(0);
         queue.add(start);
         depth[start] = 0;
-        Cycle found = null;
+        DependencyCycle found = null;
         for (int at = 0; at < queue.size() && found == null; at++) {
             int place = queue.get(at);
             if (depth[place] + 1 < shorterThan) {

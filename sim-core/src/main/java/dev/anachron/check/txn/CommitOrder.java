@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommitOrder {
     private final Transactions txns;
-    private final Writers writers;
-    private final Versions versions;
-    private final Reads reads;
+    private final ValueWriters writers;
+    private final VersionChain versions;
+    private final ReadSources reads;
     private final Isolation level;
     /** The required edges, by index: {@code from} must commit before {@code to}, since {@code reader} saw both and read {@code key} from {@code to}. */
     private final IntList from = new IntList();
@@ -32,7 +32,7 @@ final class CommitOrder {
     private final Components components;
 
     CommitOrder(
-            Transactions txns, Writers writers, Versions versions, Reads reads, Isolation level) {
+            Transactions txns, ValueWriters writers, VersionChain versions, ReadSources reads, Isolation level) {
         this.txns = txns;
         this.writers = writers;
         this.versions = versions;
@@ -62,9 +62,9 @@ final class CommitOrder {
     /** Records that a transaction which the reader had seen must precede the one whose write it read. */
     private void requireBefore(int seen, int readerOfSeen, int read) {
         int saw = reads.saw(read);
-        if (saw == Reads.INITIAL) {
+        if (saw == ReadSources.INITIAL) {
             missedInitial = missedInitial == null ? new int[] {seen, readerOfSeen} : missedInitial;
-        } else if (saw != Reads.NONE && writers.owner(saw) != seen) {
+        } else if (saw != ReadSources.NONE && writers.owner(saw) != seen) {
             from.add(seen);
             to.add(writers.owner(saw));
             key.add(txns.key(read));
@@ -129,7 +129,7 @@ final class CommitOrder {
         if (missedInitial != null) {
             add(missedInitial[0], missedInitial[1], all);
         } else {
-            for (Cycle.Step step : Cycles.shortest(graph, components).steps()) {
+            for (DependencyCycle.Step step : Cycles.shortest(graph, components).steps()) {
                 all.set(step.from());
                 all.set(step.to());
                 if (step.why() == Edge.WW) {
@@ -140,7 +140,7 @@ final class CommitOrder {
         return all.stream().toArray();
     }
 
-    private void explain(Cycle.Step step, BitSet all) {
+    private void explain(DependencyCycle.Step step, BitSet all) {
         for (int i = 0; i < from.size(); i++) {
             if (from.get(i) == step.from() && to.get(i) == step.to() && key.get(i) == step.key()) {
                 add(step.from(), reader.get(i), all);

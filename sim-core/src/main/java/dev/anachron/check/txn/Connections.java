@@ -23,7 +23,7 @@ final class Connections {
     }
 
     /** Adds the edges between committed transactions of different connections that follow each other directly. */
-    void neighbours(Writers writers, Graph.Sink sink) {
+    void neighbours(ValueWriters writers, Graph.Sink sink) {
         for (int client = 0; client < order.clients(); client++) {
             if (!order.isOpen(client)) {
                 continue;
@@ -40,7 +40,7 @@ final class Connections {
     }
 
     /** Tells, for each operation, the last writers of its key on the other connections of its client. */
-    void lastWriters(Reads.Sink sink) {
+    void lastWriters(ReadSources.Sink sink) {
         for (int client = 0; client < order.clients(); client++) {
             Map<Integer, Latest> byKey = new LinkedHashMap<>();
             for (int step : order.steps(client)) {

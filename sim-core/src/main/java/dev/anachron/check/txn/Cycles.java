@@ -25,17 +25,17 @@ final class Cycles {
     }
 
     /** A shortest cycle of a graph whose components have one. In a very large component it may be longer. */
-    static Cycle shortest(Graph graph, Components within) {
+    static DependencyCycle shortest(Graph graph, Components within) {
         return new Cycles(graph, within).search();
     }
 
-    private Cycle search() {
-        Cycle best = null;
+    private DependencyCycle search() {
+        DependencyCycle best = null;
         int shortest = Integer.MAX_VALUE;
         for (int start = 0; start < graph.size() * automaton.states() && shortest > 2; start++) {
             if (within.size(within.at(start)) > 1 && (best == null || steps < MAX_STEPS)) {
                 int origin = start;
-                Cycle found = paths.from(origin, shortest, place -> spread(place, origin));
+                DependencyCycle found = paths.from(origin, shortest, place -> spread(place, origin));
                 if (found != null) {
                     best = found;
                     shortest = found.size();
@@ -48,7 +48,7 @@ final class Cycles {
         return best;
     }
 
-    private @Nullable Cycle spread(int place, int start) {
+    private @Nullable DependencyCycle spread(int place, int start) {
         int from = place / automaton.states();
         for (int edge = 0; edge < graph.edges(from); edge++) {
             steps++;
@@ -57,7 +57,7 @@ final class Cycles {
                 continue;
             }
             if (next == start) {
-                return new Cycle(List.copyOf(paths.path(place, edge)));
+                return new DependencyCycle(List.copyOf(paths.path(place, edge)));
             }
             paths.reach(place, edge, next);
         }

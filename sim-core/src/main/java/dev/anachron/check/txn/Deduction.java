@@ -18,21 +18,21 @@ final class Deduction {
     private static final int MAX_TRANSACTIONS = 60;
 
     /** One version came before another, or else there would be a cycle. */
-    record Order(int earlier, int later, Cycle otherwise) {}
+    record Order(int earlier, int later, DependencyCycle otherwise) {}
 
     /** Two writes that fit in neither order, with a cycle for each, and the orders that follow before. */
-    record Proof(List<Order> steps, int left, int right, Cycle before, Cycle after) {}
+    record Proof(List<Order> steps, int left, int right, DependencyCycle before, DependencyCycle after) {}
 
     private final VersionOrderProblem problem;
     private final Isolation level;
     private final Rules rules;
     /** The cycle that a level forbids among these edges; null if it has none. */
-    private final Function<List<int[]>, @Nullable Cycle> forbidden;
+    private final Function<List<int[]>, @Nullable DependencyCycle> forbidden;
 
     Deduction(
             VersionOrderProblem problem,
             Isolation level,
-            Function<List<int[]>, @Nullable Cycle> forbidden) {
+            Function<List<int[]>, @Nullable DependencyCycle> forbidden) {
         this.problem = problem;
         this.level = level;
         this.rules = new Rules(problem, level);
@@ -41,7 +41,7 @@ final class Deduction {
 
     /** The cycle that needs no knowledge of unknown orders; null if there is none. */
     @Nullable
-    Cycle certain() {
+    DependencyCycle certain() {
         return cycleOf(certainOrder(List.of()));
     }
 
@@ -66,8 +66,8 @@ final class Deduction {
                     if (left >= right || !Arranging.isOpen(certainOrder(known), left, right)) {
                         continue;
                     }
-                    Cycle first = cycleOf(known, left, right);
-                    Cycle second = first == null && !learning ? null : cycleOf(known, right, left);
+                    DependencyCycle first = cycleOf(known, left, right);
+                    DependencyCycle second = first == null && !learning ? null : cycleOf(known, right, left);
                     if (first != null && second != null) {
                         return shortened(known, left, right);
                     }
@@ -94,14 +94,14 @@ final class Deduction {
         List<Order> steps = new ArrayList<>();
         for (int i = needed.nextSetBit(0); i >= 0; i = needed.nextSetBit(i + 1)) {
             Order step = known.get(i);
-            Cycle otherwise = cycleOf(steps, step.later(), step.earlier());
+            DependencyCycle otherwise = cycleOf(steps, step.later(), step.earlier());
             if (otherwise == null) {
                 return null;
             }
             steps.add(new Order(step.earlier(), step.later(), otherwise));
         }
-        Cycle before = cycleOf(steps, left, right);
-        Cycle after = cycleOf(steps, right, left);
+        DependencyCycle before = cycleOf(steps, left, right);
+        DependencyCycle after = cycleOf(steps, right, left);
         return before == null || after == null || steps.size() > MAX_PROOF_STEPS
                 ? null
                 : new Proof(steps, left, right, before, after);
@@ -121,13 +121,13 @@ final class Deduction {
     }
 
     /** The cycle that one version before another closes, if some orders are known. */
-    private @Nullable Cycle cycleOf(List<Order> known, int left, int right) {
+    private @Nullable DependencyCycle cycleOf(List<Order> known, int left, int right) {
         List<BitSet> later = certainOrder(known);
         Arranging.before(problem, later, left, right);
         return cycleOf(later);
     }
 
-    private @Nullable Cycle cycleOf(List<BitSet> later) {
+    private @Nullable DependencyCycle cycleOf(List<BitSet> later) {
         return rules.follow(later) ? null : forbidden.apply(rules.edges(later));
     }
 

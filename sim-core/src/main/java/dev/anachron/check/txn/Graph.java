@@ -105,7 +105,7 @@ final class Graph {
         return at < firstEdge[from + 1] ? label[at] : Edge.TIME.label();
     }
 
-    Cycle.Step step(int from, int edge) {
-        return new Cycle.Step(from, to(from, edge), label(from, edge));
+    DependencyCycle.Step step(int from, int edge) {
+        return new DependencyCycle.Step(from, to(from, edge), label(from, edge));
     }
 }

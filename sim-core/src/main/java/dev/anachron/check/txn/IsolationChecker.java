@@ -46,7 +46,7 @@ public final class IsolationChecker implements Checker {
 
     /** Whether a run's clients asked for transactions. */
     public static boolean judges(History history) {
-        return Contents.areTransactions(history);
+        return TransactionContents.areTransactions(history);
     }
 
     @Override

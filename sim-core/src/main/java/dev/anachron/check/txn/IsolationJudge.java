@@ -35,7 +35,7 @@ public final class IsolationJudge {
     private final Transactions txns;
     private final long budget;
     private final Anomalies anomalies = new Anomalies();
-    private final Writers writers;
+    private final ValueWriters writers;
     private final AnomalyText story;
     private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
     /** By level, the verdicts of the search for an order of writes. */
@@ -43,8 +43,8 @@ public final class IsolationJudge {
     /** Levels that the components alone show to be satisfied. */
     private List<String> satisfied = List.of();
 
-    private @Nullable Versions versions;
-    private @Nullable Reads reads;
+    private @Nullable VersionChain versions;
+    private @Nullable ReadSources reads;
 
     /** The search for an order of writes; null if reads show this order. */
     private @Nullable OrderSearch search;
@@ -56,7 +56,7 @@ public final class IsolationJudge {
         this.mixed = new MixedObjects(withLists);
         this.txns = mixed.asRegisters();
         this.budget = budget;
-        this.writers = new Writers(txns);
+        this.writers = new ValueWriters(txns);
         this.story = new AnomalyText(txns, writers, numbers);
     }
 
@@ -158,11 +158,11 @@ public final class IsolationJudge {
     }
 
     private Map<String, Verdict> judge(LevelMap map) {
-        if (writers.repeated() != Writers.NONE) {
+        if (writers.repeated() != ValueWriters.NONE) {
             return judgeWithoutRepeats(map);
         }
-        versions = Versions.of(txns, writers, anomalies);
-        reads = new Reads(txns, writers, versions, anomalies);
+        versions = VersionChain.of(txns, writers, anomalies);
+        reads = new ReadSources(txns, writers, versions, anomalies);
         search = versions.allSure()
                 ? null
                 : new OrderSearch(txns, writers, reads, versions, story, map, budget);
@@ -195,7 +195,7 @@ public final class IsolationJudge {
         return verdicts;
     }
 
-    private Ordering ordering(Versions order) {
+    private Ordering ordering(VersionChain order) {
         return new Precedence(txns, writers, order, Objects.requireNonNull(reads)).ordering();
     }
 
@@ -274,7 +274,7 @@ public final class IsolationJudge {
         if (follows) {
             return kept(level);
         }
-        Cycle cycle = ordering == null ? null : ordering.forbidden(level, budget);
+        DependencyCycle cycle = ordering == null ? null : ordering.forbidden(level, budget);
         if (ordering != null && cycle == null && !ordering.exhausted()) {
             return kept(level);
         }
@@ -293,15 +293,15 @@ public final class IsolationJudge {
      * The proof with the fewest transactions. The graph leads from a missed write only to the next one, so its shortest
      * cycle may be longer than that.
      */
-    private Verdict shortest(Isolation level, Cycle cycle, Ordering ordering) {
+    private Verdict shortest(Isolation level, DependencyCycle cycle, Ordering ordering) {
         Verdict whole = story.of(cycle);
-        Versions versions = Objects.requireNonNull(this.versions);
-        Reads reads = Objects.requireNonNull(this.reads);
+        VersionChain versions = Objects.requireNonNull(this.versions);
+        ReadSources reads = Objects.requireNonNull(this.reads);
         int[] few = new Neighbours(txns, writers, reads, versions, ordering).few(level, cycle);
         if (cycle.size() == 2 || few.length > OrderSearch.FEW) {
             return whole;
         }
-        Verdict smaller = new Contradiction(
+        Verdict smaller = new ContradictingWrites(
                         txns,
                         writers,
                         reads,
@@ -327,7 +327,7 @@ public final class IsolationJudge {
 
     /** Whether an order of writes that is at hand satisfies a level and gives the lists of mixed objects. */
     private boolean explainsLists(Isolation level) {
-        Versions first = Objects.requireNonNull(versions);
+        VersionChain first = Objects.requireNonNull(versions);
         return Stream.of(first, search == null ? first : search.arranged())
                 .filter(order -> order.allSure() && mixed.explainedBy(order, writers))
                 .map(this::ordering)

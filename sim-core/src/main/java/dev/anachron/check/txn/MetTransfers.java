@@ -44,7 +44,7 @@ final class MetTransfers {
             if (!operation.ok() || operation.returnedNanos() > wrongRead.atNanos()) {
                 continue;
             }
-            for (Action write : Contents.actions(operation)) {
+            for (Action write : TransactionContents.actions(operation)) {
                 Action read = write.kind().writes() ? readBefore(write, operation) : null;
                 if (read != null) {
                     String balance = read.key() + " " + read.version();
@@ -61,7 +61,7 @@ final class MetTransfers {
     /** The read from which a write was computed; null if there was none. */
     private static @Nullable Action readBefore(Action write, Operation operation) {
         Action last = null;
-        for (Action action : Contents.actions(operation)) {
+        for (Action action : TransactionContents.actions(operation)) {
             if (action.equals(write)) {
                 return last;
             }
@@ -88,12 +88,12 @@ final class MetTransfers {
     /** Finds a transfer of which the read saw one write and missed the other. */
     private Optional<Verdict> partialTransfer() {
         Map<String, Long> seen = new TreeMap<>();
-        Contents.actions(history.operation(wrongRead.operation()))
+        TransactionContents.actions(history.operation(wrongRead.operation()))
                 .forEach(read -> seen.put(read.key(), read.version()));
         for (Operation operation : history.operations()) {
             Action shown = null;
             Action missing = null;
-            for (Action write : Contents.actions(operation)) {
+            for (Action write : TransactionContents.actions(operation)) {
                 if (write.kind().writes() && seen.containsKey(write.key())) {
                     boolean visible = seen.get(write.key()) >= write.version();
                     shown = visible ? write : shown;
@@ -116,7 +116,7 @@ final class MetTransfers {
     }
 
     private static Action written(Operation operation, String key) {
-        return Contents.actions(operation).stream()
+        return TransactionContents.actions(operation).stream()
                 .filter(action -> action.kind().writes() && action.key().equals(key))
                 .findFirst()
                 .orElseThrow();

@@ -1,6 +1,6 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.check.txn.Cycle.Step;
+import dev.anachron.check.txn.DependencyCycle.Step;
 import dev.anachron.check.txn.Isolation.Forbids;
 import dev.anachron.check.txn.Isolation.Time;
 import java.util.BitSet;
@@ -17,7 +17,7 @@ final class MissedWrites {
     private static final int NONE = -1;
 
     private final Transactions txns;
-    private final Reads reads;
+    private final ReadSources reads;
     private final Graph graph;
     private final Components components;
     private final Isolation level;
@@ -36,7 +36,7 @@ final class MissedWrites {
      */
     MissedWrites(
             Transactions txns,
-            Reads reads,
+            ReadSources reads,
             Graph graph,
             Components components,
             Isolation level,
@@ -98,8 +98,8 @@ final class MissedWrites {
 
     /** A shortest cycle; null if there is none. */
     @Nullable
-    Cycle shortest() {
-        Cycle best = null;
+    DependencyCycle shortest() {
+        DependencyCycle best = null;
         for (int reader = 0; reader < txns.size(); reader++) {
             for (int edge = 0;
                     components.entangled(reader) && edge < graph.dataEdges(reader);
@@ -108,7 +108,7 @@ final class MissedWrites {
                 if (budget < 0 || shorterThan == 2) {
                     return best;
                 }
-                Cycle found =
+                DependencyCycle found =
                         isMissedWrite(reader, edge) ? cycleFrom(reader, edge, shorterThan) : null;
                 best = found == null ? best : found;
             }
@@ -128,14 +128,14 @@ final class MissedWrites {
                 && position[writer] < position[reader];
     }
 
-    private @Nullable Cycle cycleFrom(int reader, int edge, int shorterThan) {
+    private @Nullable DependencyCycle cycleFrom(int reader, int edge, int shorterThan) {
         int key = Edge.key(graph.label(reader, edge));
         int start = 2 * graph.to(reader, edge);
         // The missed write is one step of the cycle already.
         return paths.from(start, shorterThan - 1, place -> spread(place, reader, edge, key));
     }
 
-    private @Nullable Cycle spread(int place, int reader, int missed, int key) {
+    private @Nullable DependencyCycle spread(int place, int reader, int missed, int key) {
         int from = place / 2;
         int edges = level.time() == Time.REAL ? graph.edges(from) : graph.dataEdges(from);
         for (int edge = 0; edge < edges; edge++) {
@@ -152,7 +152,7 @@ final class MissedWrites {
             } else if (closes(state, from, edge, reader, missed)) {
                 Deque<Step> steps = paths.path(place, edge);
                 steps.addFirst(graph.step(reader, missed));
-                return new Cycle(List.copyOf(steps));
+                return new DependencyCycle(List.copyOf(steps));
             }
         }
         return null;
@@ -197,7 +197,7 @@ final class MissedWrites {
         int writer = graph.to(reader, missed);
         boolean saw = false;
         for (int i = txns.first(reader); i < txns.end(reader); i++) {
-            if (reads.saw(i) != Reads.NONE) {
+            if (reads.saw(i) != ReadSources.NONE) {
                 if (saw && txns.key(i) == key && isBefore(i, writer)) {
                     return true;
                 }
@@ -209,7 +209,7 @@ final class MissedWrites {
 
     /** Whether a read returned a version before one of that transaction. */
     private boolean isBefore(int read, int writer) {
-        return reads.saw(read) == Reads.INITIAL
+        return reads.saw(read) == ReadSources.INITIAL
                 || comesBefore(reads.source(read), writer, txns.key(read));
     }
 

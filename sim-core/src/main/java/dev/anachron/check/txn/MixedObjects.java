@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * and an order that fits must also give each list.
  */
 final class MixedObjects {
-    private static final int NONE = Writers.NONE;
+    private static final int NONE = ValueWriters.NONE;
     /** The version before a write that is in no order, since it never took effect. */
     private static final int ABORTED = -2;
 
@@ -44,7 +44,7 @@ final class MixedObjects {
         if (!any()) {
             return txns;
         }
-        Writers writers = new Writers(txns);
+        ValueWriters writers = new ValueWriters(txns);
         return txns.asRegisters(reads, read -> {
             int item = Transactions.NOTHING;
             for (int i = 0; i < txns.length(read); i++) {
@@ -58,7 +58,7 @@ final class MixedObjects {
     }
 
     /** Whether each list has exactly the items that were appended since the last write, in this order. */
-    boolean explainedBy(Versions order, Writers writers) {
+    boolean explainedBy(VersionChain order, ValueWriters writers) {
         int[] previous = new int[txns.operations()];
         Arrays.fill(previous, ABORTED);
         for (int key = 0; key < order.keys(); key++) {
@@ -70,7 +70,7 @@ final class MixedObjects {
         return Arrays.stream(reads).allMatch(read -> explained(read, previous, writers));
     }
 
-    private boolean explained(int read, int[] previous, Writers writers) {
+    private boolean explained(int read, int[] previous, ValueWriters writers) {
         int last = NONE;
         for (int i = 0; i < txns.length(read); i++) {
             int append = writers.of(txns.key(read), txns.item(read, i));

@@ -18,14 +18,14 @@ final class Neighbours {
     static final int MOST = 600;
 
     private final Transactions txns;
-    private final Reads reads;
-    private final Versions versions;
+    private final ReadSources reads;
+    private final VersionChain versions;
     private final Ordering ordering;
     private final int[] committed;
 
     /** Selects from a history with the best order of writes so far. */
     Neighbours(
-            Transactions txns, Writers writers, Reads reads, Versions versions, Ordering ordering) {
+            Transactions txns, ValueWriters writers, ReadSources reads, VersionChain versions, Ordering ordering) {
         this.txns = txns;
         this.reads = reads;
         this.versions = versions;
@@ -58,9 +58,9 @@ final class Neighbours {
     }
 
     /** The transactions of a cycle, those from which they read, and for each missed key its last writer that certainly came before. */
-    int[] few(Isolation level, Cycle cycle) {
+    int[] few(Isolation level, DependencyCycle cycle) {
         BitSet few = new BitSet();
-        for (Cycle.Step step : cycle.steps()) {
+        for (DependencyCycle.Step step : cycle.steps()) {
             few.set(step.from());
             neighbours(step.from(), _ -> false).forEach(few::set);
             if (step.why().missed() && level.time() != Time.NONE) {
@@ -87,14 +87,14 @@ final class Neighbours {
         return IntStream.concat(
                 txns.operationsOf(transaction)
                         .map(reads::source)
-                        .filter(source -> source != Reads.NONE),
+                        .filter(source -> source != ReadSources.NONE),
                 IntStream.range(0, graph.dataEdges(transaction))
                         .filter(edge -> kinds.test(Edge.of(graph.label(transaction, edge))))
                         .map(edge -> graph.to(transaction, edge)));
     }
 
     /** The groups to examine: all transactions together, if wanted; otherwise connected ones, or those near a cycle. */
-    List<int[]> groups(Isolation level, Cycle cycle, boolean together) {
+    List<int[]> groups(Isolation level, DependencyCycle cycle, boolean together) {
         if (together) {
             return List.of(committed);
         }
@@ -122,7 +122,7 @@ final class Neighbours {
     }
 
     /** The transactions of a cycle, and those around them. */
-    private int[] near(Cycle cycle) {
+    private int[] near(DependencyCycle cycle) {
         BitSet near = new BitSet();
         IntList queue = new IntList();
         IntConsumer join = transaction -> {

@@ -36,9 +36,9 @@ final class OrderSearch {
     private static final int SEPARATE_ROUNDS = 4;
 
     private final Transactions txns;
-    private final Writers writers;
-    private final Reads reads;
-    private final Versions known;
+    private final ValueWriters writers;
+    private final ReadSources reads;
+    private final VersionChain known;
     private final AnomalyText story;
     /** The levels that are wanted. */
     private final LevelMap map;
@@ -52,14 +52,14 @@ final class OrderSearch {
 
     private boolean hasGoodOrder;
 
-    private @Nullable Versions arranged;
+    private @Nullable VersionChain arranged;
     private @Nullable Ordering ordering;
 
     OrderSearch(
             Transactions txns,
-            Writers writers,
-            Reads reads,
-            Versions known,
+            ValueWriters writers,
+            ReadSources reads,
+            VersionChain known,
             AnomalyText story,
             LevelMap map,
             long budget) {
@@ -73,7 +73,7 @@ final class OrderSearch {
     }
 
     /** Begins with the order that the store claims, which is better than any guess. */
-    void beginWith(Versions hinted, Ordering itsOrdering) {
+    void beginWith(VersionChain hinted, Ordering itsOrdering) {
         arranged = hinted;
         ordering = itsOrdering;
         triedWithoutStale = true;
@@ -89,9 +89,9 @@ final class OrderSearch {
     }
 
     /** The best order of writes so far. */
-    Versions arranged() {
+    VersionChain arranged() {
         if (arranged == null) {
-            Versions first = known.arranged(FirstSeen.chain(txns, writers, reads, known));
+            VersionChain first = known.arranged(FirstSeen.chain(txns, writers, reads, known));
             arranged = first;
             ordering = ordering(first);
             if (ordering.tangles().any()) {
@@ -136,7 +136,7 @@ final class OrderSearch {
                 || ordering().graph().dataEdges() > 0;
     }
 
-    private Ordering ordering(Versions versions) {
+    private Ordering ordering(VersionChain versions) {
         return new Precedence(txns, writers, versions, reads).ordering();
     }
 
@@ -152,7 +152,7 @@ final class OrderSearch {
                 && decide(Objects.requireNonNull(Isolation.of(CAUSAL))) == null) {
             return null;
         }
-        Versions before = arranged();
+        VersionChain before = arranged();
         Ordering order = ordering();
         Verdict verdict = find(level);
         if (verdict != null) {
@@ -175,9 +175,9 @@ final class OrderSearch {
     /** Searches again, in a history without some readers. */
     private StaleReaders.Strict searchStrict(Transactions fewer) {
         Anomalies none = new Anomalies();
-        Writers itsWriters = new Writers(fewer);
-        Versions versions = Versions.of(fewer, itsWriters, none);
-        Reads itsReads = new Reads(fewer, itsWriters, versions, none);
+        ValueWriters itsWriters = new ValueWriters(fewer);
+        VersionChain versions = VersionChain.of(fewer, itsWriters, none);
+        ReadSources itsReads = new ReadSources(fewer, itsWriters, versions, none);
         // No reader sees the words of this verdict, so its transactions need no numbers.
         AnomalyText unnumbered = new AnomalyText(fewer, itsWriters, _ -> 0);
         OrderSearch search =
@@ -208,7 +208,7 @@ final class OrderSearch {
         BitSet touched = new BitSet();
         boolean together = false;
         for (int round = 0; round < MAX_ROUNDS; round++) {
-            Cycle cycle = ordering().forbidden(level, budgetLeft);
+            DependencyCycle cycle = ordering().forbidden(level, budgetLeft);
             if (cycle == null) {
                 return ordering().exhausted() ? tooLong() : null;
             }
@@ -326,7 +326,7 @@ final class OrderSearch {
 
     /** The verdict if no order fits some transactions. */
     private Verdict impossible(Isolation level, int[] some) {
-        return new Contradiction(
+        return new ContradictingWrites(
                         txns,
                         writers,
                         reads,

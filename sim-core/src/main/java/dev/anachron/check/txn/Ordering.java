@@ -11,12 +11,12 @@ final class Ordering {
     static final long BUDGET = 200_000_000;
 
     private final Transactions txns;
-    private final Reads reads;
+    private final ReadSources reads;
     private final Graph graph;
     private final Components tangles;
     private boolean exhausted;
 
-    Ordering(Transactions txns, Reads reads, Graph graph) {
+    Ordering(Transactions txns, ReadSources reads, Graph graph) {
         this.txns = txns;
         this.reads = reads;
         this.graph = graph;
@@ -53,7 +53,7 @@ final class Ordering {
 
     /** A shortest cycle that a level forbids; null if there is none, or if none was found within the budget. */
     @Nullable
-    Cycle forbidden(Isolation level, long budget) {
+    DependencyCycle forbidden(Isolation level, long budget) {
         exhausted = false;
         if (!tangles.any()) {
             return null;
@@ -67,7 +67,7 @@ final class Ordering {
         }
         MissedWrites search =
                 new MissedWrites(txns, reads, graph, tangles(level.time()), level, budget);
-        Cycle cycle = search.shortest();
+        DependencyCycle cycle = search.shortest();
         exhausted = cycle == null && search.exhausted();
         return cycle == null || level.forbids() != Forbids.ONE_MISSED
                 ? cycle
@@ -82,8 +82,8 @@ final class Ordering {
     }
 
     /** Shortens a cycle by direct edges of time and sessions, which the graph has only between neighbours. */
-    private Cycle smaller(Cycle cycle, Isolation level) {
-        Cycle smallest = cycle;
+    private DependencyCycle smaller(DependencyCycle cycle, Isolation level) {
+        DependencyCycle smallest = cycle;
         if (level.time() == Time.REAL) {
             smallest = smallest.closed(Edge.TIME, graph::returnedBefore);
         }

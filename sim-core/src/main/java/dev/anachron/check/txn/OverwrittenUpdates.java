@@ -77,7 +77,7 @@ public final class OverwrittenUpdates {
     private static Map<String, Update> updates(Operation transaction) {
         Map<String, Action> reads = new LinkedHashMap<>();
         Map<String, Update> updates = new LinkedHashMap<>();
-        for (Action action : Contents.actions(transaction)) {
+        for (Action action : TransactionContents.actions(transaction)) {
             if (action.kind().writes()) {
                 Action read = action.kind() == Action.Kind.WRITE ? reads.get(action.key()) : null;
                 updates.merge(

@@ -9,7 +9,7 @@ import java.util.Arrays;
  *
  * @param on the history
  */
-record Precedence(Transactions on, Writers writers, Versions versions, Reads reads)
+record Precedence(Transactions on, ValueWriters writers, VersionChain versions, ReadSources reads)
         implements Graph.Edges {
 
     /** The graph of these edges. */
@@ -29,7 +29,7 @@ record Precedence(Transactions on, Writers writers, Versions versions, Reads rea
         }
         for (int transaction = 0; transaction < on.size(); transaction++) {
             for (int i = on.first(transaction); i < on.end(transaction); i++) {
-                if (reads.saw(i) != Reads.NONE) {
+                if (reads.saw(i) != ReadSources.NONE) {
                     addReadEdges(i, transaction, sink);
                 }
             }
@@ -48,9 +48,9 @@ record Precedence(Transactions on, Writers writers, Versions versions, Reads rea
         int key = on.key(read);
         int saw = reads.saw(read);
         int next = versions.begin(key);
-        if (saw != Reads.INITIAL) {
+        if (saw != ReadSources.INITIAL) {
             edge(writers.owner(saw), reader, Edge.WR.label(key), sink);
-            if (versions.place(saw) == Versions.NONE) {
+            if (versions.place(saw) == VersionChain.NONE) {
                 return;
             }
             next = versions.place(saw) + 1;

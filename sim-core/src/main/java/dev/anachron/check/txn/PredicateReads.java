@@ -32,13 +32,13 @@ public final class PredicateReads {
     }
 
     private static int answersAtMost(Operation operation) {
-        List<Action> actions = Contents.actions(operation);
+        List<Action> actions = TransactionContents.actions(operation);
         long answers = actions.stream().filter(PredicateReads::isLook).count();
         if (answers == 0) {
             return Integer.MAX_VALUE;
         }
         long sum = sum(actions);
-        long looks = Contents.statements(operation).stream()
+        long looks = TransactionContents.statements(operation).stream()
                 .takeWhile(statement ->
                         !(statement instanceof Statement.OnlyIf only) || only.allows(sum))
                 .filter(Statement.ReadAll.class::isInstance)

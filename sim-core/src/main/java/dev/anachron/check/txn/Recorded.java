@@ -51,7 +51,7 @@ public final class Recorded {
     /** The ids of the transactions whose clients got no answer, but which the trace shows to be aborted. */
     public static SortedSet<Integer> aborted(History history, Trace trace) {
         SortedSet<Integer> aborted = new TreeSet<>();
-        if (!Contents.areTransactions(history)) {
+        if (!TransactionContents.areTransactions(history)) {
             return aborted;
         }
         Set<String> committed = new LinkedHashSet<>(committed(trace));

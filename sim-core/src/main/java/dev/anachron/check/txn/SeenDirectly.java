@@ -14,8 +14,8 @@ final class SeenDirectly {
     private static final int NONE = -1;
 
     private final Transactions txns;
-    private final Writers writers;
-    private final Reads reads;
+    private final ValueWriters writers;
+    private final ReadSources reads;
     private final Isolation level;
     /** By key, the latest read of the present transaction. */
     private final int[] read;
@@ -26,7 +26,7 @@ final class SeenDirectly {
     /** By transaction, the keys that it wrote, sorted; null if they were not needed. */
     private final int[][] written;
 
-    SeenDirectly(Transactions txns, Writers writers, Reads reads, Isolation level) {
+    SeenDirectly(Transactions txns, ValueWriters writers, ReadSources reads, Isolation level) {
         this.txns = txns;
         this.writers = writers;
         this.reads = reads;
@@ -39,7 +39,7 @@ final class SeenDirectly {
         Arrays.fill(seenBy, NONE);
     }
 
-    void into(Reads.Sink sink) {
+    void into(ReadSources.Sink sink) {
         for (int reader = 0; reader < txns.size(); reader++) {
             if (txns.ok(reader)) {
                 for (int i = txns.first(reader); i < txns.end(reader); i++) {
@@ -50,7 +50,7 @@ final class SeenDirectly {
                 }
                 for (int i = txns.first(reader); i < txns.end(reader); i++) {
                     int seen = reads.source(i);
-                    if (seen != Reads.NONE && seen != reader && seenBy[seen] != reader) {
+                    if (seen != ReadSources.NONE && seen != reader && seenBy[seen] != reader) {
                         seenBy[seen] = reader;
                         compare(seen, reader, i, sink);
                     }
@@ -68,7 +68,7 @@ final class SeenDirectly {
     }
 
     private boolean counts(int read) {
-        return reads.saw(read) != Reads.NONE
+        return reads.saw(read) != ReadSources.NONE
                 && (level.forbids() != Forbids.VANISHING || !txns.byCondition(read));
     }
 
@@ -77,7 +77,7 @@ final class SeenDirectly {
      *
      * @param firstRead the first read that saw the other transaction
      */
-    private void compare(int seen, int reader, int firstRead, Reads.Sink sink) {
+    private void compare(int seen, int reader, int firstRead, ReadSources.Sink sink) {
         int after = level.forbids() == Forbids.VANISHING ? firstRead : txns.first(reader) - 1;
         if (txns.end(seen) - txns.first(seen) <= 4 * (txns.end(reader) - txns.first(reader))) {
             for (int i = txns.first(seen); i < txns.end(seen); i++) {
@@ -111,10 +111,10 @@ final class SeenDirectly {
     }
 
     /** Of the writers before a read in its session, the last one is enough. */
-    private void sessions(Reads.Sink sink) {
+    private void sessions(ReadSources.Sink sink) {
         int[] last = new int[txns.keys().size()];
         Arrays.fill(last, NONE);
-        Sessions sessions = new Sessions(txns, writers);
+        SessionRows sessions = new SessionRows(txns, writers);
         for (int transaction : sessions.order()) {
             if (!txns.ok(transaction) || sessions.row(transaction) != txns.session(transaction)) {
                 continue;

@@ -19,9 +19,9 @@ final class SeenThroughOthers {
     private static final int NONE = -1;
 
     private final Transactions txns;
-    private final Writers writers;
-    private final Reads reads;
-    private final Sessions sessions;
+    private final ValueWriters writers;
+    private final ReadSources reads;
+    private final SessionRows sessions;
     /** The committed transactions, and then the junctions in the order of open clients. */
     private final IntList nodes = new IntList();
 
@@ -44,17 +44,17 @@ final class SeenThroughOthers {
     /** By index of {@link #writer}, the place of that transaction in its session. */
     private final int[] place;
 
-    /** By index of {@link #writer}, the {@linkplain Sessions row} of that transaction. */
+    /** By index of {@link #writer}, the {@linkplain SessionRows row} of that transaction. */
     private final int[] row;
 
     /** By index of {@link #writer}, the next index with another key or row. */
     private final int[] rowEnd;
 
-    SeenThroughOthers(Transactions txns, Writers writers, Reads reads) {
+    SeenThroughOthers(Transactions txns, ValueWriters writers, ReadSources reads) {
         this.txns = txns;
         this.writers = writers;
         this.reads = reads;
-        this.sessions = new Sessions(txns, writers);
+        this.sessions = new SessionRows(txns, writers);
         linkConnections();
         this.clocks = new int[txns.size() + junctions][];
         this.usesLeft = new int[clocks.length];
@@ -118,7 +118,7 @@ final class SeenThroughOthers {
     }
 
     /** Visits each transaction after all that it saw. Those on a cycle of reads are left out. */
-    void into(Reads.Sink sink) {
+    void into(ReadSources.Sink sink) {
         int[] all = nodes.toArray();
         int[] waitingFor = new int[clocks.length];
         int[] first = new int[clocks.length + 1];
@@ -172,7 +172,7 @@ final class SeenThroughOthers {
         }
     }
 
-    private void visit(int transaction, Reads.Sink sink) {
+    private void visit(int transaction, ReadSources.Sink sink) {
         int[] clock = spareClocks.isEmpty() ? new int[sessions.rows()] : spareClocks.pop();
         Arrays.fill(clock, 0);
         forEachEarlier(transaction, earlier -> {
@@ -187,7 +187,7 @@ final class SeenThroughOthers {
         });
         if (transaction < txns.size() && txns.ok(transaction)) {
             for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
-                if (reads.saw(i) != Reads.NONE) {
+                if (reads.saw(i) != ReadSources.NONE) {
                     compare(i, transaction, clock, sink);
                 }
             }
@@ -209,10 +209,10 @@ final class SeenThroughOthers {
     }
 
     /** Of the writers of a key that were seen, the last one of each session is enough. */
-    private void compare(int read, int reader, int[] clock, Reads.Sink sink) {
+    private void compare(int read, int reader, int[] clock, ReadSources.Sink sink) {
         int end = begin[txns.key(read) + 1];
         int source = reads.source(read);
-        int[] known = source == Reads.NONE ? null : clocks[source];
+        int[] known = source == ReadSources.NONE ? null : clocks[source];
         for (int at = begin[txns.key(read)]; at < end; at = rowEnd[at]) {
             // The writer of the value that was read follows all writers that it had seen.
             int before = known == null ? 0 : known[row[at]];

@@ -23,7 +23,7 @@ final class SerialRun {
     private static final int MAX_BACKTRACKS = 100_000;
 
     private final Transactions txns;
-    private final Versions versions;
+    private final VersionChain versions;
     private final Span span;
     private final SerialStore store;
 
@@ -37,7 +37,7 @@ final class SerialRun {
 
     private long steps;
 
-    private SerialRun(Transactions txns, Writers writers, Versions versions, Reads reads) {
+    private SerialRun(Transactions txns, ValueWriters writers, VersionChain versions, ReadSources reads) {
         this.txns = txns;
         this.versions = versions;
         this.span = Span.of(txns, reads);
@@ -46,7 +46,7 @@ final class SerialRun {
 
     /** All versions in the order in which they were written; empty if the search finds none. */
     static int[] chain(
-            Transactions txns, Writers writers, Versions versions, Reads reads, long budget) {
+            Transactions txns, ValueWriters writers, VersionChain versions, ReadSources reads, long budget) {
         SerialRun run = new SerialRun(txns, writers, versions, reads);
         return run.complete(budget) ? run.chain() : new int[0];
     }
@@ -59,7 +59,7 @@ final class SerialRun {
         }
         for (int at = 0; at < order.size(); at++) {
             for (int i = txns.first(order.get(at)); i < txns.end(order.get(at)); i++) {
-                if (versions.place(i) != Versions.NONE) {
+                if (versions.place(i) != VersionChain.NONE) {
                     chain[place[txns.key(i)]++] = i;
                 }
             }

@@ -14,9 +14,9 @@ final class SerialStore {
     static final int NONE = -1;
 
     private final Transactions txns;
-    private final Writers writers;
-    private final Versions versions;
-    private final Reads reads;
+    private final ValueWriters writers;
+    private final VersionChain versions;
+    private final ReadSources reads;
     private final Span span;
 
     /** The transactions that have not run, in the order of their calls. */
@@ -25,7 +25,7 @@ final class SerialStore {
     private final Remaining pendingWrites;
 
     private final BitSet done = new BitSet();
-    /** By key, the write of the current version; {@link Reads#INITIAL} at first. */
+    /** By key, the write of the current version; {@link ReadSources#INITIAL} at first. */
     private final int[] current;
     /** The writes whose versions were replaced, for {@link #undo}. */
     private final IntList replaced = new IntList();
@@ -36,7 +36,7 @@ final class SerialStore {
 
     private long steps;
 
-    SerialStore(Transactions txns, Writers writers, Versions versions, Reads reads, Span span) {
+    SerialStore(Transactions txns, ValueWriters writers, VersionChain versions, ReadSources reads, Span span) {
         this.txns = txns;
         this.writers = writers;
         this.versions = versions;
@@ -47,7 +47,7 @@ final class SerialStore {
         this.current = new int[txns.keys().size()];
         this.pendingReads = new int[txns.keys().size() + txns.operations()];
         this.lastRead = new int[txns.keys().size() + txns.operations()];
-        Arrays.fill(current, Reads.INITIAL);
+        Arrays.fill(current, ReadSources.INITIAL);
         for (int i = 0; i < txns.size(); i++) {
             if (writers.committed(i)) {
                 pending.add(0, i);
@@ -108,7 +108,7 @@ final class SerialStore {
 
     private void countReads(int transaction, int change) {
         for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
-            if (reads.saw(i) != Reads.NONE) {
+            if (reads.saw(i) != ReadSources.NONE) {
                 int version = version(txns.key(i), reads.saw(i));
                 pendingReads[version] += change;
                 lastRead[version] = Math.max(lastRead[version], span.earliest(transaction));
@@ -118,11 +118,11 @@ final class SerialStore {
 
     /** The index of a version in the arrays: the key for an initial version, else the number of keys plus the write. */
     private int version(int key, int write) {
-        return write == Reads.INITIAL ? key : txns.keys().size() + write;
+        return write == ReadSources.INITIAL ? key : txns.keys().size() + write;
     }
 
     private boolean makesVersion(int operation) {
-        return versions.place(operation) != Versions.NONE;
+        return versions.place(operation) != VersionChain.NONE;
     }
 
     /**
@@ -132,8 +132,8 @@ final class SerialStore {
     int blocker(int transaction) {
         for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
             int saw = reads.saw(i);
-            if (saw != Reads.NONE && saw != current[txns.key(i)]) {
-                boolean overwritten = saw == Reads.INITIAL || hasRun(writers.owner(saw));
+            if (saw != ReadSources.NONE && saw != current[txns.key(i)]) {
+                boolean overwritten = saw == ReadSources.INITIAL || hasRun(writers.owner(saw));
                 return overwritten ? transaction : writers.owner(saw);
             }
         }
@@ -148,7 +148,7 @@ final class SerialStore {
 
     private int blockerOfWrite(int write, int transaction) {
         int key = txns.key(write);
-        int before = current[key] == Reads.INITIAL
+        int before = current[key] == ReadSources.INITIAL
                 ? versions.begin(key) - 1
                 : versions.place(current[key]);
         for (int i = txns.first(transaction); i < write; i++) {
@@ -166,7 +166,7 @@ final class SerialStore {
     private int pendingReader(int key, int transaction) {
         int others = pendingReads[version(key, current[key])];
         for (int i = txns.first(transaction); others > 0 && i < txns.end(transaction); i++) {
-            others -= txns.key(i) == key && reads.saw(i) != Reads.NONE ? 1 : 0;
+            others -= txns.key(i) == key && reads.saw(i) != ReadSources.NONE ? 1 : 0;
         }
         if (others == 0) {
             return NONE;
@@ -211,7 +211,7 @@ final class SerialStore {
         for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
             int key = txns.key(i);
             if (makesVersion(i)
-                    && current[key] != Reads.INITIAL
+                    && current[key] != ReadSources.INITIAL
                     && !readsCurrent(transaction, key)
                     && pendingReader(key, transaction) != NONE) {
                 return writers.owner(current[key]);
@@ -235,7 +235,7 @@ final class SerialStore {
 
     private boolean readBefore(int write, int transaction) {
         for (int i = txns.first(transaction); i < write; i++) {
-            if (txns.key(i) == txns.key(write) && reads.saw(i) != Reads.NONE) {
+            if (txns.key(i) == txns.key(write) && reads.saw(i) != ReadSources.NONE) {
                 return true;
             }
         }

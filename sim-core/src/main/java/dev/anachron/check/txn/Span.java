@@ -15,7 +15,7 @@ final class Span {
         this.latest = new int[size];
     }
 
-    static Span of(Transactions txns, Reads reads) {
+    static Span of(Transactions txns, ReadSources reads) {
         Span span = new Span(txns.size());
         Arrays.setAll(span.earliest, txns::call);
         Arrays.setAll(span.latest, txns::returned);

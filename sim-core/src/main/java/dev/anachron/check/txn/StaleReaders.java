@@ -21,13 +21,13 @@ final class StaleReaders {
      *
      * @param violation why none was found; null if {@code order} is one
      */
-    record Strict(@Nullable Verdict violation, Versions order) {}
+    record Strict(@Nullable Verdict violation, VersionChain order) {}
 
     private final Transactions all;
-    private final Versions known;
+    private final VersionChain known;
     private final Function<Transactions, Strict> search;
 
-    StaleReaders(Transactions all, Versions known, Function<Transactions, Strict> search) {
+    StaleReaders(Transactions all, VersionChain known, Function<Transactions, Strict> search) {
         this.all = all;
         this.known = known;
         this.search = search;

@@ -43,9 +43,9 @@ final class VersionOrderProblem {
      */
     VersionOrderProblem(
             Transactions txns,
-            Versions versions,
+            VersionChain versions,
             IntUnaryOperator loose,
-            Reads reads,
+            ReadSources reads,
             Graph graph,
             int[] some,
             BitSet fixed) {
@@ -53,8 +53,8 @@ final class VersionOrderProblem {
         Map<Integer, Integer> byPlace = new LinkedHashMap<>();
         for (int transaction : some) {
             for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
-                int place = txns.writes(i) ? versions.place(i) : Versions.NONE;
-                if (place != Versions.NONE) {
+                int place = txns.writes(i) ? versions.place(i) : VersionChain.NONE;
+                if (place != VersionChain.NONE) {
                     byPlace.put(place, this.versions.size());
                     byKey.computeIfAbsent(txns.key(i), key -> new ArrayList<>())
                             .add(this.versions.size());
@@ -67,10 +67,10 @@ final class VersionOrderProblem {
             for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
                 int saw = reads.saw(i);
                 Read read = new Read(local(transaction), i, txns.byCondition(i));
-                if (saw == Reads.INITIAL) {
+                if (saw == ReadSources.INITIAL) {
                     initial.computeIfAbsent(txns.key(i), key -> new ArrayList<>())
                             .add(read);
-                } else if (saw != Reads.NONE && local(reads.source(i)) >= 0) {
+                } else if (saw != ReadSources.NONE && local(reads.source(i)) >= 0) {
                     int writer = local(reads.source(i));
                     this.fixed.add(new int[] {writer, read.reader(), Edge.WR.label(txns.key(i))});
                     Integer version = byPlace.get(versions.place(saw));

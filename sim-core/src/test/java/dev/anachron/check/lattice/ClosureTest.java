@@ -13,9 +13,9 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.causal.Causal;
+import dev.anachron.check.order.ConstrainingReads;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.Order;
-import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.Saturation;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -92,7 +92,7 @@ class ClosureTest {
         boolean fits = true;
         for (int session = 0; session < on.sessions(); session++) {
             Saturation saturation =
-                    new Saturation(Order.causal(on), Reads.binding(on, session), false);
+                    new Saturation(Order.causal(on), ConstrainingReads.binding(on, session), false);
             fits &= saturation.run(100, Integer.MAX_VALUE) == Saturation.Outcome.SETTLED;
         }
         causal += fits ? 1 : 0;

@@ -60,7 +60,7 @@ class SmallHistoriesTest {
         boolean fits = EveryOrder.fits(operations);
         legal.add(fits ? 1 : 0);
         History history = new History(operations);
-        Register register = Zones.of(history).registers().iterator().next();
+        ZonedRegister register = Zones.of(history).registers().iterator().next();
         boolean decided = register.undecided()
                 ? written == Written.ONE_OF_TWO
                 : (register.clash() == null) == fits;

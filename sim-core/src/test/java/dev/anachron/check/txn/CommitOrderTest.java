@@ -65,9 +65,9 @@ class CommitOrderTest {
     /** Whether the order of writes that was found satisfies the level. */
     private static boolean allows(Transactions history, Isolation level) {
         Anomalies anomalies = new Anomalies();
-        Writers writers = new Writers(history);
-        Versions versions = Versions.of(history, writers, anomalies);
-        Reads reads = new Reads(history, writers, versions, anomalies);
+        ValueWriters writers = new ValueWriters(history);
+        VersionChain versions = VersionChain.of(history, writers, anomalies);
+        ReadSources reads = new ReadSources(history, writers, versions, anomalies);
         int[] chain = new CommitOrder(history, writers, versions, reads, level).chain();
         Graph graph = new Precedence(history, writers, versions.arranged(chain), reads).graph();
         return new Ordering(history, reads, graph).forbidden(level, IsolationJudge.BUDGET) == null;

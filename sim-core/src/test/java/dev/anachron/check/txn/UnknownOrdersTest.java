@@ -26,9 +26,9 @@ class UnknownOrdersTest {
         for (int i = 0; i < SampleSize.of(100, 1_500); i++) {
             Transactions history = SmallTransactionsTest.draw(random, random.nextInt(3) == 0);
             Anomalies anomalies = new Anomalies();
-            Writers writers = new Writers(history);
-            Versions versions = Versions.of(history, writers, anomalies);
-            Reads reads = new Reads(history, writers, versions, anomalies);
+            ValueWriters writers = new ValueWriters(history);
+            VersionChain versions = VersionChain.of(history, writers, anomalies);
+            ReadSources reads = new ReadSources(history, writers, versions, anomalies);
             if (versions.allSure() || !anomalies.all().isEmpty()) {
                 continue;
             }
@@ -73,11 +73,11 @@ class UnknownOrdersTest {
     }
 
     private interface Trial {
-        boolean fits(Versions versions);
+        boolean fits(VersionChain versions);
     }
 
     /** Goes through all orders of the loose versions, key by key. */
-    private static boolean any(Versions versions, int[] chain, int key, int at, Trial test) {
+    private static boolean any(VersionChain versions, int[] chain, int key, int at, Trial test) {
         if (key == versions.keys()) {
             return test.fits(versions.arranged(chain.clone()));
         }

@@ -6,8 +6,8 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** A cycle of transactions: each comes before the next, and the last before the first. It can shorten itself, and names the anomaly that its edges form. */
-record Cycle(List<Step> steps) {
-    Cycle {
+record DependencyCycle(List<Step> steps) {
+    DependencyCycle {
         steps = joined(steps);
     }
 
@@ -54,7 +54,7 @@ record Cycle(List<Step> steps) {
      *
      * @param single whether the transaction at which a step begins made one version of its key
      */
-    Cycle withoutMiddleWriters(Predicate<Step> single) {
+    DependencyCycle withoutMiddleWriters(Predicate<Step> single) {
         List<Step> kept = new ArrayList<>();
         for (Step step : steps) {
             Step last = kept.isEmpty() ? null : kept.getLast();
@@ -68,11 +68,11 @@ record Cycle(List<Step> steps) {
                 kept.add(step);
             }
         }
-        return new Cycle(kept);
+        return new DependencyCycle(kept);
     }
 
     /** The smallest cycle made of a part of this one and one edge of time or of a session; this cycle if there is none. */
-    Cycle closed(Edge why, BiPredicate<Integer, Integer> before) {
+    DependencyCycle closed(Edge why, BiPredicate<Integer, Integer> before) {
         for (int length = 1; length < size() - 1; length++) {
             for (int start = 0; start < size(); start++) {
                 int first = steps.get(start).from();
@@ -83,7 +83,7 @@ record Cycle(List<Step> steps) {
                         part.add(steps.get((start + i) % size()));
                     }
                     part.add(new Step(last, first, why.label()));
-                    return new Cycle(part);
+                    return new DependencyCycle(part);
                 }
             }
         }
@@ -95,14 +95,14 @@ record Cycle(List<Step> steps) {
     }
 
     /** This cycle, beginning with the transaction that was called first. */
-    Cycle fromFirst() {
+    DependencyCycle fromFirst() {
         int first = 0;
         for (int i = 1; i < size(); i++) {
             first = steps.get(i).from() < steps.get(first).from() ? i : first;
         }
         List<Step> turned = new ArrayList<>(steps.subList(first, size()));
         turned.addAll(steps.subList(0, first));
-        return new Cycle(turned);
+        return new DependencyCycle(turned);
     }
 
     /** The number of the cycle's transactions that missed a write of the next one. */

@@ -5,7 +5,7 @@ import dev.anachron.base.Command;
 import org.jspecify.annotations.Nullable;
 
 /** One object of a history: where its {@link Entries} lie, and what its zones say about it. */
-final class Register {
+final class ZonedRegister {
     private final String key;
     private final int number;
     private int entryCount;
@@ -20,7 +20,7 @@ final class Register {
     private boolean undecided;
     private @Nullable Clash clash;
 
-    Register(String key, int number) {
+    ZonedRegister(String key, int number) {
         this.key = key;
         this.number = number;
     }

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * Each session is a row. A transaction of unknown outcome may have taken effect after later ones of
  * its session, so it gets a row of its own unless it is the last.
  */
-final class Sessions {
+final class SessionRows {
     private static final int NONE = -1;
 
     /** All committed transactions, sorted by their rows. */
@@ -21,7 +21,7 @@ final class Sessions {
 
     private final int rows;
 
-    Sessions(Transactions txns, Writers writers) {
+    SessionRows(Transactions txns, ValueWriters writers) {
         int size = txns.size();
         this.row = new int[size];
         this.place = new int[size];

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * before the next, and the last before the first. It also finds the shortest path between two
  * operations.
  */
-public final class Cycle {
+public final class ShortestCycle {
     /** The edge of a {@link PathStep} that follows from the order of a session alone. */
     public static final int SESSION = -1;
 
@@ -34,7 +34,7 @@ public final class Cycle {
      */
     public record PathStep(int from, int to, int edge) {}
 
-    private Cycle(Order order) {
+    private ShortestCycle(Order order) {
         this.order = order;
         this.out = order.byStart();
         int size = order.size();
@@ -45,7 +45,7 @@ public final class Cycle {
 
     /** The shortest cycle that a bounded search finds in an order that has one. */
     public static List<PathStep> shortest(Order order) {
-        Cycle cycle = new Cycle(order);
+        ShortestCycle cycle = new ShortestCycle(order);
         List<PathStep> best = List.of();
         int tries = 0;
         for (int edge : candidates(order)) {
@@ -202,7 +202,7 @@ public final class Cycle {
 
     /** The shortest path between two operations over the first {@code edges} edges of an order; null if there is none. */
     public static @Nullable List<PathStep> path(Order order, int from, int to, int edges) {
-        Cycle search = new Cycle(order);
+        ShortestCycle search = new ShortestCycle(order);
         List<PathStep> steps = search.path(from, to, edges, Integer.MAX_VALUE);
         return steps == null ? null : search.withoutJunctions(steps);
     }

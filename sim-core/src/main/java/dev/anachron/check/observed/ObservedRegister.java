@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the writes that a read of a register misses: those that began after every write of the
  * read's value had ended, and were acknowledged before the read. Values may repeat.
  */
-final class Register implements DataType {
+final class ObservedRegister implements DataType {
     private final Accesses accesses;
     private final Writes acknowledged = new Writes();
     private final Map<Value, Writes> byValue = new LinkedHashMap<>();
@@ -24,7 +24,7 @@ final class Register implements DataType {
     /** By value, the read that returned it first. */
     private final Map<Value, Operation> firstReads = new LinkedHashMap<>();
 
-    Register(Accesses accesses) {
+    ObservedRegister(Accesses accesses) {
         this.accesses = accesses;
         for (Operation write : accesses.changes()) {
             byValue.computeIfAbsent(written(write), _ -> new Writes()).add(write);

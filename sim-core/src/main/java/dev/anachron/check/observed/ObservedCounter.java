@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the additions that a read of a counter misses: its sum must lie within the {@linkplain
  * SumBound bounds} that the additions since the last write or deletion allow.
  */
-final class Counter implements DataType {
+final class ObservedCounter implements DataType {
     private final Dossier run;
     private final Writes acknowledged = new Writes();
     private final List<Period> periods = new ArrayList<>();
@@ -31,7 +31,7 @@ final class Counter implements DataType {
     private record Period(
             @Nullable Operation reset, @Nullable Operation next, List<SumBound> bounds) {}
 
-    Counter(Accesses accesses, Dossier run) {
+    ObservedCounter(Accesses accesses, Dossier run) {
         this.run = run;
         List<Operation> additions = new ArrayList<>();
         Operation reset = null;

@@ -5,7 +5,7 @@ package dev.anachron.check.order;
  * as a number. Equal contents of one object have the same number, so the search can compare its
  * states quickly.
  */
-sealed interface Contents permits SetContents, ValueContents {
+sealed interface ObjectContents permits SetContents, ValueContents {
     /** What every object holds at first. */
     int INITIAL = 0;
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * a text also tells their order (Kingsbury and Alvaro, "Elle: inferring isolation anomalies from
  * experimental observations", VLDB 2020, section 3).
  */
-public final class Elements {
+public final class SeenElements {
     private final ObjectKind kind;
     private final Map<Value, Integer> byItem = new LinkedHashMap<>();
     private final NavigableMap<String, Integer> byText = new TreeMap<>();
@@ -29,13 +29,13 @@ public final class Elements {
     private boolean addedTwice;
     private @Nullable Boolean splitsUniquely;
 
-    Elements(ObjectKind kind) {
+    SeenElements(ObjectKind kind) {
         this.kind = kind;
     }
 
     /** The operations on a text, with the list of its appended parts as the answer of each read that tells them. */
     public static List<Operation> withSplitReads(List<Operation> operations, ObjectKind kind) {
-        Elements parts = new Elements(kind);
+        SeenElements parts = new SeenElements(kind);
         IntStream.range(0, operations.size())
                 .filter(place -> operations.get(place).mayChange())
                 .forEach(place -> parts.add(place, operations.get(place).command()));

@@ -13,31 +13,31 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** Tells whether some client made the two operations that a session guarantee relates. If none did, the history does not test the guarantee. */
-public final class Sessions {
-    private Sessions() {}
+public final class TestedGuarantees {
+    private TestedGuarantees() {}
 
     /** Whether some client read an object that it had read or changed before. */
     public static boolean readKnownObject(History history) {
-        return follows(history, _ -> true, Sessions::read, true);
+        return follows(history, _ -> true, TestedGuarantees::read, true);
     }
 
     static boolean readTwice(History history) {
-        return follows(history, Sessions::read, Sessions::read, true);
+        return follows(history, TestedGuarantees::read, TestedGuarantees::read, true);
     }
 
     static boolean readAfterChange(History history) {
-        return follows(history, Sessions::change, Sessions::read, true);
+        return follows(history, TestedGuarantees::change, TestedGuarantees::read, true);
     }
 
     static boolean changeTwice(History history) {
-        return follows(history, Sessions::change, Sessions::change, false);
+        return follows(history, TestedGuarantees::change, TestedGuarantees::change, false);
     }
 
     /** Whether some client changed something after a read. Any answer counts as a read; a conditional change or a dequeue is both. */
     static boolean changeAfterRead(History history) {
-        return follows(history, operation -> operation.command().answers(), Sessions::change, false)
+        return follows(history, operation -> operation.command().answers(), TestedGuarantees::change, false)
                 || history.operations().stream()
-                        .filter(Sessions::change)
+                        .filter(TestedGuarantees::change)
                         .map(Operation::command)
                         .anyMatch(command ->
                                 command.conditional() || command instanceof Command.Dequeue);

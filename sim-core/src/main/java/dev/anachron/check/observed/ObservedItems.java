@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * register that is either there or not. Only items that may have changed since the previous read
  * are checked again.
  */
-final class Elements implements DataType {
+final class ObservedItems implements DataType {
     private static final Comparator<Operation> BY_ANSWER =
             Comparator.comparingLong(Operation::returnedNanos);
 
@@ -55,7 +55,7 @@ final class Elements implements DataType {
         int copies;
     }
 
-    Elements(Accesses accesses, ObjectKind kind) {
+    ObservedItems(Accesses accesses, ObjectKind kind) {
         this.kind = kind;
         for (Operation change : accesses.changes()) {
             Value value = Operations.item(change.command());

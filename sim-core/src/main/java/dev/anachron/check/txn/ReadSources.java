@@ -10,15 +10,15 @@ import java.util.function.IntFunction;
  * Finds the write whose version each read of a transaction returned. On the way, it reports the
  * anomalies that need no cycle, such as aborted reads and lost updates, to {@link Anomalies}.
  */
-final class Reads {
+final class ReadSources {
     /** The read returned nothing of another transaction. */
     static final int NONE = -1;
     /** The read returned the initial value. */
     static final int INITIAL = -2;
 
     private final Transactions txns;
-    private final Writers writers;
-    private final Versions versions;
+    private final ValueWriters writers;
+    private final VersionChain versions;
     private final Anomalies anomalies;
     /** By operation, the write of the version that it read. */
     private final int[] saw;
@@ -35,7 +35,7 @@ final class Reads {
 
     private boolean afterOwnWrite;
 
-    Reads(Transactions txns, Writers writers, Versions versions, Anomalies anomalies) {
+    ReadSources(Transactions txns, ValueWriters writers, VersionChain versions, Anomalies anomalies) {
         this.txns = txns;
         this.writers = writers;
         this.versions = versions;
@@ -199,7 +199,7 @@ final class Reads {
         for (int i = from; i < txns.length(read) && !anomalies.has(Phenomenon.UNWRITTEN); i++) {
             int element = txns.item(read, i);
             if (writers.of(txns.key(read), element) == LongTable.NONE) {
-                Versions.unwritten(txns, read, element, writers.owner(read), anomalies);
+                VersionChain.unwritten(txns, read, element, writers.owner(read), anomalies);
             }
         }
     }
@@ -211,7 +211,7 @@ final class Reads {
         if (writer == LongTable.NONE || !txns.failed(writers.owner(writer))) {
             return false;
         }
-        Versions.abortedRead(txns, writers, read, writer, anomalies);
+        VersionChain.abortedRead(txns, writers, read, writer, anomalies);
         return true;
     }
 

@@ -24,7 +24,7 @@ import java.util.Set;
  *
  * <p>Each step is checked by a new search over exactly the calls that it would leave.
  */
-final class Contradiction {
+final class ContradictingCalls {
     /** Each later search may cost this many times as much as the first one. */
     private static final long BUDGET_FACTOR = 4;
 
@@ -50,7 +50,7 @@ final class Contradiction {
     /** By call, whether its outcome is still part of the contradiction. */
     private boolean[] kept;
 
-    private Contradiction(Effects effects, List<Call> calls, long budget) {
+    private ContradictingCalls(Effects effects, List<Call> calls, long budget) {
         this.effects = effects;
         this.calls = calls;
         this.relaxed = Lists.map(calls, Call::relaxed);
@@ -81,7 +81,7 @@ final class Contradiction {
                 .map(call -> call.returnedNanos() > endNanos ? call.pending() : call)
                 .toList());
         long budget = LEAST_BUDGET + BUDGET_FACTOR * found.explored();
-        Contradiction contradiction = new Contradiction(encoded.effects(), prefix, budget);
+        ContradictingCalls contradiction = new ContradictingCalls(encoded.effects(), prefix, budget);
         contradiction.forgetThePast();
         return contradiction.shrink();
     }

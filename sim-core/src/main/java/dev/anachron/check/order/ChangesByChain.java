@@ -8,7 +8,7 @@ import java.util.List;
  * order. A <i>slot</i> is a pair of an object and a chain that changes it. The slots of one object
  * have consecutive numbers.
  */
-public final class Writers {
+public final class ChangesByChain {
 
     private final int[] firstOfObject;
     private final int[] chain;
@@ -31,7 +31,7 @@ public final class Writers {
      * @param object by operation, the number of its object
      * @param isChange by operation, whether it modifies its object
      */
-    Writers(int[][] chains, int[] object, boolean[] isChange, int objects) {
+    ChangesByChain(int[][] chains, int[] object, boolean[] isChange, int objects) {
         List<List<Slot>> byObject = new ArrayList<>();
         while (byObject.size() < objects) {
             byObject.add(new ArrayList<>());

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * value with the reads that return it (Gibbons and Korach, "Testing shared memories", 1997).
  * Clusters are sorted by their first returned operation.
  */
-final class Clusters {
+final class SortedClusters {
     /** A register without operations. */
-    static final Clusters NONE = new Clusters();
+    static final SortedClusters NONE = new SortedClusters();
 
     private final Map<Value, Cluster> byValue = new LinkedHashMap<>();
     private List<Cluster> inOrder = List.of();
@@ -66,7 +66,7 @@ final class Clusters {
         }
     }
 
-    private Clusters() {
+    private SortedClusters() {
         Cluster initial = new Cluster();
         initial.written = true;
         initial.firstReturnNanos = Long.MIN_VALUE;
@@ -74,8 +74,8 @@ final class Clusters {
     }
 
     /** The clusters of a register; null if a value was written twice, or if there are other commands than reads and writes. */
-    static @Nullable Clusters of(List<Operation> operations) {
-        Clusters clusters = new Clusters();
+    static @Nullable SortedClusters of(List<Operation> operations) {
+        SortedClusters clusters = new SortedClusters();
         for (Operation operation : operations) {
             if (operation.outcome() != Outcome.FAIL && !clusters.add(operation)) {
                 return null;

@@ -10,9 +10,9 @@ import dev.anachron.history.Operation;
 import java.util.List;
 
 /** What the transactions in the history of a run asked for, and what they did. */
-final class Contents {
+final class TransactionContents {
 
-    private Contents() {}
+    private TransactionContents() {}
 
     /** Whether a run's clients asked for transactions. */
     static boolean areTransactions(History history) {

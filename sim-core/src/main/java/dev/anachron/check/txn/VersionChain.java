@@ -12,11 +12,11 @@ import java.util.Comparator;
  * shows the order of its elements, and those never read follow. Of a register only the initial
  * version is certain. Versions whose order is not known come last: they are <i>loose</i>.
  */
-final class Versions {
+final class VersionChain {
     static final int NONE = LongTable.NONE;
 
     private final Transactions txns;
-    private final Writers writers;
+    private final ValueWriters writers;
     /** By key, the place at which its versions begin. */
     private final int[] begin;
     /** By key, the place at which its loose versions begin. */
@@ -31,9 +31,9 @@ final class Versions {
 
     private final boolean allSure;
 
-    private Versions(
+    private VersionChain(
             Transactions txns,
-            Writers writers,
+            ValueWriters writers,
             int[] longest,
             int[] begin,
             int[] loose,
@@ -57,7 +57,7 @@ final class Versions {
     }
 
     /** Finds the versions of a history, and the anomalies in its lists. */
-    static Versions of(Transactions txns, Writers writers, Anomalies anomalies) {
+    static VersionChain of(Transactions txns, ValueWriters writers, Anomalies anomalies) {
         int keys = txns.keys().size();
         int[] longest = longest(txns);
         int[] count = new int[keys + 1];
@@ -101,7 +101,7 @@ final class Versions {
                 loose[key] = count[key + 1];
             }
         }
-        Versions versions = new Versions(txns, writers, longest, count, loose, chain);
+        VersionChain versions = new VersionChain(txns, writers, longest, count, loose, chain);
         for (int key = 0; txns.hinted() && key < keys; key++) {
             versions.findLostAppend(key, count[key] + shown[key], anomalies);
         }
@@ -151,7 +151,7 @@ final class Versions {
     }
 
     private static boolean isLoose(
-            Transactions txns, Writers writers, int operation, boolean[] known) {
+            Transactions txns, ValueWriters writers, int operation, boolean[] known) {
         return txns.writes(operation)
                 && !known[operation]
                 && writers.committed(writers.owner(operation))
@@ -179,7 +179,7 @@ final class Versions {
 
     /** Marks the versions that a list shows, and counts them. */
     private static int markShown(
-            Transactions txns, Writers writers, int read, boolean[] known, Anomalies anomalies) {
+            Transactions txns, ValueWriters writers, int read, boolean[] known, Anomalies anomalies) {
         int key = txns.key(read);
         int reader = writers.owner(read);
         int count = 0;
@@ -240,7 +240,7 @@ final class Versions {
 
     /** Notes an element of a list that an aborted transaction appended. */
     static void abortedRead(
-            Transactions txns, Writers writers, int read, int append, Anomalies anomalies) {
+            Transactions txns, ValueWriters writers, int read, int append, Anomalies anomalies) {
         if (txns.beganAfter(writers.owner(append), writers.owner(read))) {
             anomalies.addDoubtful(
                     Phenomenon.ABORTED_READ,
@@ -273,7 +273,7 @@ final class Versions {
 
     private static void place(
             Transactions txns,
-            Writers writers,
+            ValueWriters writers,
             int read,
             boolean[] known,
             int[] chain,
@@ -293,13 +293,13 @@ final class Versions {
     }
 
     /** A copy of the versions with another order of the loose ones, which are certain from then on. */
-    Versions arranged(int[] order) {
-        return new Versions(
+    VersionChain arranged(int[] order) {
+        return new VersionChain(
                 txns, writers, longest, begin, Arrays.copyOfRange(begin, 1, begin.length), order);
     }
 
     /** A copy of the versions with the loose ones in the order of their numbers. */
-    Versions hinted() {
+    VersionChain hinted() {
         int[] order = chain.clone();
         for (int key = 0; key < keys(); key++) {
             sortByValue(txns, order, Math.min(loose[key], end(key)), end(key));

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * cluster is the write of a value and the reads that return it. The fields are arrays indexed by
  * the cluster's number, since there may be millions.
  */
-final class Clusters {
+final class ZoneClusters {
     static final int NONE = -1;
 
     /** The cluster of the initial value. */

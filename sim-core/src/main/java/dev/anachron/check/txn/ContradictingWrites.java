@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param story words the verdict
  * @param puzzles makes the problem of ordering the writes of the given transactions
  */
-record Contradiction(
+record ContradictingWrites(
         Transactions on,
-        Writers writers,
-        Reads reads,
+        ValueWriters writers,
+        ReadSources reads,
         AnomalyText story,
         Isolation level,
         Function<int[], VersionOrderProblem> puzzles) {
@@ -35,7 +35,7 @@ record Contradiction(
         int[] few = fewest(all);
         VersionOrderProblem problem = puzzles.apply(few);
         Deduction deduction = new Deduction(problem, level, edges -> forbidden(problem, edges));
-        Cycle cycle = deduction.certain();
+        DependencyCycle cycle = deduction.certain();
         if (cycle != null) {
             return story.of(cycle, needed(few));
         }
@@ -61,7 +61,7 @@ record Contradiction(
     }
 
     private IntStream sources(int reader) {
-        return on.operationsOf(reader).map(reads::source).filter(source -> source != Reads.NONE);
+        return on.operationsOf(reader).map(reads::source).filter(source -> source != ReadSources.NONE);
     }
 
     /**
@@ -75,8 +75,8 @@ record Contradiction(
             int otherWriter = some[i == 2 ? 1 : 2];
             int ofOne = readInstead(reader, writer, otherWriter);
             int ofOther = readInstead(reader, otherWriter, writer);
-            if (ofOne != Writers.NONE
-                    && ofOther != Writers.NONE
+            if (ofOne != ValueWriters.NONE
+                    && ofOther != ValueWriters.NONE
                     && on.key(ofOne) != on.key(ofOther)) {
                 return story.ofMixture(writer, otherWriter, reader, ofOne, ofOther);
             }
@@ -89,7 +89,7 @@ record Contradiction(
         return on.operationsOf(reader)
                 .filter(i -> reads.source(i) == from && writes(other, on.key(i)))
                 .findFirst()
-                .orElse(Writers.NONE);
+                .orElse(ValueWriters.NONE);
     }
 
     private boolean writes(int transaction, int key) {
@@ -97,7 +97,7 @@ record Contradiction(
     }
 
     /** The cycle that the level forbids among edges of the form {from, to, label}; null if there is none. */
-    private @Nullable Cycle forbidden(VersionOrderProblem problem, List<int[]> some) {
+    private @Nullable DependencyCycle forbidden(VersionOrderProblem problem, List<int[]> some) {
         List<int[]> edges = some.stream()
                 .filter(edge -> edge[0] != edge[1] && Edge.of(edge[2]) != Edge.TIME)
                 .map(edge -> new int[] {

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /** Finds lost items of queues that were emptied at the end: every item that was certainly put in must have come out. */
-final class LostItems {
+final class LostQueueItems {
     /** The history of all equal items. */
     private static final class Item {
         private final List<Operation> in = new ArrayList<>();
@@ -27,7 +27,7 @@ final class LostItems {
 
     private record Name(String queue, Value item) {}
 
-    private LostItems() {}
+    private LostQueueItems() {}
 
     static Verdict judge(
             History history, Predicate<Operation> drained, Predicate<Operation> doubtful) {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Helpers that the checkers of order share: they select the reads that constrain an order, find a
  * read of a value that was never written, and word the verdict if no violation was found.
  */
-public final class Reads {
-    private Reads() {}
+public final class ConstrainingReads {
+    private ConstrainingReads() {}
 
     /** The operations that are known to have seen one particular change, or the initial state. */
     public static int[] binding(Dependencies deps) {

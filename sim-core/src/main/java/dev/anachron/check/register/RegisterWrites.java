@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * object that is only read, written and deleted. Every write that may have happened counts, and one
  * of unknown outcome never ends.
  */
-final class Register {
+final class RegisterWrites {
     private final List<Operation> reads;
     /** Finds the write that began last, of all that ended by some moment. */
     private final Latest endedBy;
@@ -78,7 +78,7 @@ final class Register {
         }
     }
 
-    private Register(
+    private RegisterWrites(
             List<Operation> reads, List<Operation> writes, Map<Value, Operation> failedWrites) {
         this.reads = reads;
         this.failedWrites = failedWrites;
@@ -113,7 +113,7 @@ final class Register {
     }
 
     /** The register; null if there are other commands than reads, writes and deletions. */
-    static @Nullable Register of(List<Operation> operations) {
+    static @Nullable RegisterWrites of(List<Operation> operations) {
         if (!is(operations)) {
             return null;
         }
@@ -131,7 +131,7 @@ final class Register {
                 writes.add(operation);
             }
         }
-        return new Register(reads, writes, failedWrites);
+        return new RegisterWrites(reads, writes, failedWrites);
     }
 
     /** The reads that returned. */

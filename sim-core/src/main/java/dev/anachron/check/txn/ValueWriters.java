@@ -12,7 +12,7 @@ import java.util.BitSet;
  * tells which transactions committed: those that returned successfully, and those of unknown
  * outcome whose writes another transaction saw.
  */
-final class Writers {
+final class ValueWriters {
     static final int NONE = LongTable.NONE;
 
     private final Transactions txns;
@@ -37,7 +37,7 @@ final class Writers {
     /** By key and value of a register, a write after which a read no longer tells which write it saw. */
     private final LongTable repeatedWrites = new LongTable();
 
-    Writers(Transactions txns) {
+    ValueWriters(Transactions txns) {
         this.txns = txns;
         this.owner = new int[txns.operations()];
         this.committed = new boolean[txns.size()];
