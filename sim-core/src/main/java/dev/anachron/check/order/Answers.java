@@ -94,18 +94,10 @@ final class Answers {
         return count == 0 ? NOTHING : Arrays.copyOf(fresh, count);
     }
 
-    /** Whether an operation is a read, or a change that tells its client what it found. */
-    static boolean reads(Dependencies deps, int index) {
-        Command command = deps.operation(index).command();
-        return deps.operation(index).isRead()
-                || command instanceof Command.Dequeue
-                || (command.conditional() && deps.isChange(index));
-    }
-
     private int[] changesSeen(int index) {
         Operation operation = deps.operation(index);
         int source = deps.source(index);
-        if (!reads(deps, index)) {
+        if (!deps.observes(index)) {
             return NOTHING;
         } else if (source >= 0) {
             return sourceIsCertain(index) ? new int[] {source} : NOTHING;

@@ -1,5 +1,6 @@
 package dev.anachron.check.order;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.VersionNotation;
@@ -219,6 +220,14 @@ public final class Dependencies {
                     return new SessionStep(index, operations[index], step < 0);
                 })
                 .toList();
+    }
+
+    /** Whether an operation is a read, or a change that tells its client what it found. */
+    boolean observes(int index) {
+        Command command = operation(index).command();
+        return operation(index).isRead()
+                || command instanceof Command.Dequeue
+                || (command.conditional() && isChange(index));
     }
 
     /** A client's reads, in the order of their beginnings. */

@@ -67,7 +67,7 @@ public final class HiddenBreaches {
                     && before.size() > (before.contains(key) ? 1 : 0)) {
                 return true;
             }
-            if (Answers.reads(deps, index)
+            if (deps.observes(index)
                     && changedLater.contains(key)
                     && !Value.isEmpty(operation.value())) {
                 foundKeys.add(key);

@@ -127,7 +127,7 @@ public final class Propagation {
     }
 
     private static boolean readsSeveral(Dependencies deps, int client) {
-        return Arrays.stream(deps.clientOrder().select(client, step -> Answers.reads(deps, step)))
+        return Arrays.stream(deps.clientOrder().select(client, deps::observes))
                         .map(deps::object)
                         .distinct()
                         .limit(2)

@@ -139,7 +139,7 @@ public final class Serialization {
                 whole,
                 client -> ofSequence(
                         Order.ofChanges(whole).amongAll(),
-                        whole.clientOrder().select(client, i -> Answers.reads(whole, i)),
+                        whole.clientOrder().select(client, whole::observes),
                         Growth.NONE));
     }
 

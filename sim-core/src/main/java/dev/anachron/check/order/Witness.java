@@ -251,7 +251,7 @@ public final class Witness {
     /** Whether the step leads to an answer that includes a change, perhaps among others. */
     private boolean shows(PathStep step) {
         return deps.source(step.to()) == Source.UNKNOWN
-                ? Answers.reads(deps, step.to())
+                ? deps.observes(step.to())
                         && deps.isChange(step.from())
                         && deps.object(step.from()) == deps.object(step.to())
                         && !deps.knowledge().byStore()
