@@ -3,7 +3,7 @@ package dev.anachron.player;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.engine.Run;
 import dev.anachron.player.Film.Window;
 import dev.anachron.player.NodeStates.Holding;

@@ -6,7 +6,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.crdt.Maps;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.player.NodeStates.Holding;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Stored.Content;

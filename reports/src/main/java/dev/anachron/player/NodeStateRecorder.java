@@ -2,7 +2,7 @@ package dev.anachron.player;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.VersionNotation;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.engine.Run;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.player.Film.Window;

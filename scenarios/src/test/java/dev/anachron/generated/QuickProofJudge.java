@@ -3,7 +3,7 @@ package dev.anachron.generated;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Lattice;
-import dev.anachron.check.order.SeenInOrder;
+import dev.anachron.check.order.inference.SeenInOrder;
 import dev.anachron.generated.Findings.Count;
 
 import java.util.stream.Stream;

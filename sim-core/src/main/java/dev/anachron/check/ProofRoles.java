@@ -10,7 +10,7 @@ import dev.anachron.check.coordination.Wakings;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.observed.ObservedStaleness;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;

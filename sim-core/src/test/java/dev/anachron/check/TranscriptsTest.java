@@ -3,7 +3,7 @@ package dev.anachron.check;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.explain.Stories;
 import dev.anachron.history.History;
 import dev.anachron.history.History.Circumstances;

@@ -1,6 +1,6 @@
 package dev.anachron.histories.format;
 
-import dev.anachron.check.order.IntList;
+import dev.anachron.check.IntList;
 import dev.anachron.check.txn.Names;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.check.txn.Transactions.Kind;

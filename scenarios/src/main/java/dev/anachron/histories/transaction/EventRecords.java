@@ -2,7 +2,7 @@ package dev.anachron.histories.transaction;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.order.IntList;
+import dev.anachron.check.IntList;
 import dev.anachron.histories.RecordedTimes;
 import dev.anachron.histories.TransactionRecords;
 import dev.anachron.histories.edn.Edn;

@@ -1,6 +1,6 @@
 package dev.anachron.histories.transaction;
 
-import dev.anachron.check.order.IntList;
+import dev.anachron.check.IntList;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.text.MalformedException;
 

@@ -3,7 +3,7 @@ package dev.anachron.check.invariant;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-import dev.anachron.check.order.WriteOrder.Write;
+import dev.anachron.check.order.version.WriteOrder.Write;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.order.ByVersion;
+import dev.anachron.check.order.version.ByVersion;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;

@@ -4,7 +4,7 @@ import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.check.invariant.LogCopy.Executed;
-import dev.anachron.check.order.ByVersion;
+import dev.anachron.check.order.version.ByVersion;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.OmittedFacts;

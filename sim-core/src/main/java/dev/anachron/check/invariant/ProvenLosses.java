@@ -10,7 +10,7 @@ import dev.anachron.check.Violation.LostWrite.Proof;
 import dev.anachron.check.observed.ObservedLosses;
 import dev.anachron.check.observed.ObservedLosses.Missing;
 import dev.anachron.check.observed.UnprovenLosses;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.FinalState;

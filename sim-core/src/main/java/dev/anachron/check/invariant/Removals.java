@@ -3,7 +3,7 @@ package dev.anachron.check.invariant;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.lost.SetItems;
-import dev.anachron.check.order.WriteOrder.Write;
+import dev.anachron.check.order.version.WriteOrder.Write;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -5,7 +5,7 @@ import dev.anachron.base.Value;
 import dev.anachron.check.LongTable;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.SingleCopy;
-import dev.anachron.check.order.Growth;
+import dev.anachron.check.order.ambiguous.search.Growth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

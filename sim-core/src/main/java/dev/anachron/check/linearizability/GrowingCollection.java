@@ -5,7 +5,7 @@ import dev.anachron.base.Value;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
 import dev.anachron.check.ProgramOrder;
-import dev.anachron.check.order.SeenElements;
+import dev.anachron.check.order.dependency.SeenElements;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;

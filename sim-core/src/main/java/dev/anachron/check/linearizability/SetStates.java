@@ -2,8 +2,8 @@ package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.IntList;
 import dev.anachron.check.NumberedSets;
-import dev.anachron.check.order.IntList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

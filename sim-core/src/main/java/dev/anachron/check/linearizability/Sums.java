@@ -7,7 +7,7 @@ import dev.anachron.base.CommandWords;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
-import dev.anachron.check.order.Growth;
+import dev.anachron.check.order.ambiguous.search.Growth;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 import dev.anachron.history.Outcome;

@@ -1,6 +1,6 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.check.order.IntList;
+import dev.anachron.check.IntList;
 
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.check.order.IntList;
+import dev.anachron.check.IntList;
 
 /**
  * Work to do, as a queue with two ends: entries added at the front are taken first, the latest of

@@ -2,9 +2,9 @@ package dev.anachron.check.observed;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Effect;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
-import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Collection;

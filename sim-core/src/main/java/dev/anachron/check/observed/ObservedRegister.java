@@ -1,7 +1,7 @@
 package dev.anachron.check.observed;
 
 import dev.anachron.base.Value;
-import dev.anachron.check.order.Effect;
+import dev.anachron.check.Effect;
 import dev.anachron.history.Operation;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -2,8 +2,8 @@ package dev.anachron.check.observed;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
+import dev.anachron.check.Effect;
 import dev.anachron.check.Operations;
-import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;

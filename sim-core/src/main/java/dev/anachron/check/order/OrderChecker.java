@@ -4,6 +4,11 @@ import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.order.ambiguous.SessionSearch;
+import dev.anachron.check.order.dependency.Dependencies;
+import dev.anachron.check.order.dependency.UnansweredChanges;
+import dev.anachron.check.order.graph.Clocks;
+import dev.anachron.check.order.verdict.ConstrainingReads;
 
 import java.util.function.Function;
 

@@ -7,15 +7,15 @@
  * <tr><th>Model</th><th>How it is decided</th><th>Where</th></tr>
  * <tr><td>sequential</td><td>edges that every order must have are added until nothing new follows (saturation); then an
  *     order is searched for, since the problem is NP-complete (Gibbons and Korach 1997)</td><td>{@link
- *     dev.anachron.check.sequential.Sequential}, {@link dev.anachron.check.order.Saturation}</td></tr>
+ *     dev.anachron.check.sequential.Sequential}, {@link dev.anachron.check.order.inference.Saturation}</td></tr>
  * <tr><td>causal, pram</td><td>the bad patterns <i>CyclicHB</i> and <i>WriteHBInitRead</i> for each session
  *     (Bouajjani, Enea, Guerraoui and Hamza, POPL 2017)</td><td>{@link dev.anachron.check.causal.Causal}, {@link
- *     dev.anachron.check.session.Pram}, {@link dev.anachron.check.order.Views}</td></tr>
+ *     dev.anachron.check.session.Pram}, {@link dev.anachron.check.order.inference.Views}</td></tr>
  * <tr><td>causal-convergence</td><td>the bad pattern <i>CyclicCF</i> (the same paper)</td><td>{@link
- *     dev.anachron.check.causal.CausalConvergence}, {@link dev.anachron.check.order.Saturation}</td></tr>
+ *     dev.anachron.check.causal.CausalConvergence}, {@link dev.anachron.check.order.inference.Saturation}</td></tr>
  * <tr><td>monotonic-writes, writes-follow-reads, consistent-prefix</td><td>a cycle in the order that the model asks
  *     for; for the first two, also a read that lacks a predecessor of what its client has seen (Terry and others
- *     1994)</td><td>{@link dev.anachron.check.order.Propagation}, {@link dev.anachron.check.session.MonotonicWrites}, {@link
+ *     1994)</td><td>{@link dev.anachron.check.order.predecessor.Propagation}, {@link dev.anachron.check.session.MonotonicWrites}, {@link
  *     dev.anachron.check.session.WritesFollowReads}, {@link dev.anachron.check.prefix.ConsistentPrefix}</td></tr>
  * <tr><td>monotonic-reads, read-your-writes</td><td>one pass over each session (Terry and others 1994)</td><td>{@link
  *     dev.anachron.check.session.MonotonicReads}, {@link dev.anachron.check.session.ReadYourWrites}</td></tr>
@@ -24,20 +24,20 @@
  * <p>They work in these steps:
  *
  * <ol>
- *   <li>{@link dev.anachron.check.order.Dependencies} holds what is certain: the sessions, the change that each read saw
+ *   <li>{@link dev.anachron.check.order.dependency.Dependencies} holds what is certain: the sessions, the change that each read saw
  *       (reads-from), and the order in which the store keeps the changes of an object. That order is the {@link
- *       dev.anachron.check.order.VersionOrder}. Only the promises of Terry and others (1994) are about it; models that
+ *       dev.anachron.check.order.version.VersionOrder}. Only the promises of Terry and others (1994) are about it; models that
  *       ask for some order are judged by the answers alone.
- *   <li>{@link dev.anachron.check.order.Order} is a partial order of operations, as a graph. {@link
- *       dev.anachron.check.order.Clocks} holds vector clocks (Fidge 1988, Mattern 1989), which tell quickly whether one
- *       operation came before another. {@link dev.anachron.check.order.ClientOrder} adds the order between the
+ *   <li>{@link dev.anachron.check.order.graph.Order} is a partial order of operations, as a graph. {@link
+ *       dev.anachron.check.order.graph.Clocks} holds vector clocks (Fidge 1988, Mattern 1989), which tell quickly whether one
+ *       operation came before another. {@link dev.anachron.check.order.dependency.ClientOrder} adds the order between the
  *       connections of an open client.
  *   <li>Reads of lists and sets show several changes at once, and so more edges: {@link
- *       dev.anachron.check.order.ReadsOfGrowingObjects} (Elle, VLDB 2020).
- *   <li>A cycle is a breach. {@link dev.anachron.check.order.Witness} puts the shortest one into words.
- *   <li>Without a cycle the promise holds. {@link dev.anachron.check.order.Testable} says whether the history could have broken it.
- *   <li>If answers do not tell which change was read, {@link dev.anachron.check.order.AmbiguousReads} searches for a {@link
- *       dev.anachron.check.order.Serialization}, an order of operations that gives every answer.
+ *       dev.anachron.check.order.inference.ReadsOfGrowingObjects} (Elle, VLDB 2020).
+ *   <li>A cycle is a breach. {@link dev.anachron.check.order.verdict.Witness} puts the shortest one into words.
+ *   <li>Without a cycle the promise holds. {@link dev.anachron.check.order.verdict.Testable} says whether the history could have broken it.
+ *   <li>If answers do not tell which change was read, {@link dev.anachron.check.order.ambiguous.AmbiguousReads} searches for a {@link
+ *       dev.anachron.check.order.ambiguous.search.Serialization}, an order of operations that gives every answer.
  * </ol>
  *
  * <p>Models are defined by each session's view of all changes. With one abstract execution

@@ -2,8 +2,8 @@ package dev.anachron.check.prefix;
 
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.order.Dependencies;
-import dev.anachron.check.order.Witness;
+import dev.anachron.check.order.dependency.Dependencies;
+import dev.anachron.check.order.verdict.Witness;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;

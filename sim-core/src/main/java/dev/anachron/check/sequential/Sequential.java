@@ -4,18 +4,18 @@ import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.order.AmbiguousReads;
-import dev.anachron.check.order.Clocks;
-import dev.anachron.check.order.ConstrainingReads;
-import dev.anachron.check.order.Dependencies;
-import dev.anachron.check.order.InterleavingSearch;
-import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
-import dev.anachron.check.order.ReadsOfGrowingObjects;
-import dev.anachron.check.order.Saturation;
-import dev.anachron.check.order.Serialization;
-import dev.anachron.check.order.Testable;
-import dev.anachron.check.order.Witness;
+import dev.anachron.check.order.ambiguous.AmbiguousReads;
+import dev.anachron.check.order.ambiguous.search.Serialization;
+import dev.anachron.check.order.dependency.Dependencies;
+import dev.anachron.check.order.graph.Clocks;
+import dev.anachron.check.order.graph.Order;
+import dev.anachron.check.order.inference.InterleavingSearch;
+import dev.anachron.check.order.inference.ReadsOfGrowingObjects;
+import dev.anachron.check.order.inference.Saturation;
+import dev.anachron.check.order.verdict.ConstrainingReads;
+import dev.anachron.check.order.verdict.Testable;
+import dev.anachron.check.order.verdict.Witness;
 
 /**
  * Sequential consistency (Lamport, "How to make a multiprocessor computer that correctly executes

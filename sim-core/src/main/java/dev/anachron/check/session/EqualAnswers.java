@@ -3,10 +3,10 @@ package dev.anachron.check.session;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Effect;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
-import dev.anachron.check.order.Effect;
-import dev.anachron.check.order.VersionOrder;
+import dev.anachron.check.order.version.VersionOrder;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 

@@ -1,7 +1,7 @@
 package dev.anachron.check.session;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.check.order.Dependencies;
+import dev.anachron.check.order.dependency.Dependencies;
 import dev.anachron.history.Operation;
 
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package dev.anachron.check.session;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.order.Dependencies;
+import dev.anachron.check.order.dependency.Dependencies;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 

@@ -2,8 +2,8 @@ package dev.anachron.check.session;
 
 import dev.anachron.base.Enumerations;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.order.Dependencies;
-import dev.anachron.check.order.Witness;
+import dev.anachron.check.order.dependency.Dependencies;
+import dev.anachron.check.order.verdict.Witness;
 import dev.anachron.history.Operation;
 import dev.anachron.history.SessionStep;
 import java.util.ArrayList;

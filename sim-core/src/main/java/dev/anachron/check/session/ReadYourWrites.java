@@ -4,8 +4,8 @@ import dev.anachron.base.Value;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.OrderChecker;
+import dev.anachron.check.order.dependency.Dependencies;
 import dev.anachron.history.Operation;
 
 /**

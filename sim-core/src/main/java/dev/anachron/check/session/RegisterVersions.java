@@ -2,7 +2,7 @@ package dev.anachron.check.session;
 
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.order.Dependencies;
+import dev.anachron.check.order.dependency.Dependencies;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;

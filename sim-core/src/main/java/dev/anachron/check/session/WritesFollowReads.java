@@ -1,18 +1,18 @@
 package dev.anachron.check.session;
 
+import dev.anachron.check.IntList;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.order.AmbiguousReads;
-import dev.anachron.check.order.ConstrainingReads;
-import dev.anachron.check.order.Dependencies;
-import dev.anachron.check.order.Guarantee;
-import dev.anachron.check.order.IntList;
-import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
-import dev.anachron.check.order.PredecessorRule;
-import dev.anachron.check.order.Propagation;
-import dev.anachron.check.order.SessionSearch;
-import dev.anachron.check.order.Witness;
+import dev.anachron.check.order.ambiguous.AmbiguousReads;
+import dev.anachron.check.order.ambiguous.Guarantee;
+import dev.anachron.check.order.ambiguous.SessionSearch;
+import dev.anachron.check.order.dependency.Dependencies;
+import dev.anachron.check.order.graph.Order;
+import dev.anachron.check.order.predecessor.PredecessorRule;
+import dev.anachron.check.order.predecessor.Propagation;
+import dev.anachron.check.order.verdict.ConstrainingReads;
+import dev.anachron.check.order.verdict.Witness;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.history.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;

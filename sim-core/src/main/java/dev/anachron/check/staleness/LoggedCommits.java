@@ -8,7 +8,7 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.invariant.BindingWrites;
-import dev.anachron.check.order.ByVersion;
+import dev.anachron.check.order.version.ByVersion;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;

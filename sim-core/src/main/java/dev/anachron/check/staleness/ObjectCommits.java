@@ -2,8 +2,8 @@ package dev.anachron.check.staleness;
 
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Effect;
 import dev.anachron.check.ObjectKind;
-import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

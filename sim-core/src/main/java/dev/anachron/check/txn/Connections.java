@@ -1,6 +1,6 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.check.order.ClientOrder;
+import dev.anachron.check.order.dependency.ClientOrder;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package dev.anachron.check.txn;
 
+import dev.anachron.check.IntList;
 import dev.anachron.check.LongTable;
-import dev.anachron.check.order.IntList;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.check.order.IntList;
+import dev.anachron.check.IntList;
 import dev.anachron.check.txn.Isolation.Time;
 
 import java.util.BitSet;

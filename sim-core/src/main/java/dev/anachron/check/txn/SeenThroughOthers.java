@@ -1,7 +1,7 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.check.order.ClientOrder;
-import dev.anachron.check.order.IntList;
+import dev.anachron.check.IntList;
+import dev.anachron.check.order.dependency.ClientOrder;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;

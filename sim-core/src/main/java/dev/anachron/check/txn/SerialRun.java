@@ -3,7 +3,7 @@ package dev.anachron.check.txn;
 import static dev.anachron.check.txn.SerialStore.NONE;
 
 import dev.anachron.base.RandomStream;
-import dev.anachron.check.order.IntList;
+import dev.anachron.check.IntList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

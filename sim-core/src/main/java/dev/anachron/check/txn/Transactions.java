@@ -1,8 +1,8 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.check.order.ClientOrder;
-import dev.anachron.check.order.IntList;
+import dev.anachron.check.IntList;
+import dev.anachron.check.order.dependency.ClientOrder;
 import dev.anachron.history.Outcome;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -1,8 +1,8 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.check.IntList;
 import dev.anachron.check.LongTable;
-import dev.anachron.check.order.IntList;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.history.Outcome;
 

@@ -5,7 +5,7 @@ import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation.WrongAnswer;
 import dev.anachron.check.WrongAnswers;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ReplicationClaim;

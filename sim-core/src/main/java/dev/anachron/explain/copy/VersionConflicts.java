@@ -3,7 +3,7 @@ package dev.anachron.explain.copy;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Change;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.Stamp;
 import dev.anachron.explain.builder.StoryBuilder;

@@ -4,7 +4,7 @@ import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ClusterTimeline;

@@ -5,7 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Version;
 import dev.anachron.check.TraceText;
-import dev.anachron.check.order.WriteOrder;
-import dev.anachron.check.order.WriteOrder.Write;
+import dev.anachron.check.order.version.WriteOrder;
+import dev.anachron.check.order.version.WriteOrder.Write;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Noted;

@@ -10,7 +10,7 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.order.Guarantee;
+import dev.anachron.check.order.ambiguous.Guarantee;
 import dev.anachron.check.prefix.ConsistentPrefix;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;

@@ -2,7 +2,7 @@ package dev.anachron.check.session;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
-import dev.anachron.check.order.Guarantee;
+import dev.anachron.check.order.ambiguous.Guarantee;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
