@@ -203,6 +203,24 @@ class WallsTest {
         slices().matching("dev.anachron.explain.(*)").should().beFreeOfCycles().check(HOUSE);
     }
 
+    @Test
+    void noPackagesOfOrderFormACycle() {
+        slices().matching("dev.anachron.check.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(HOUSE.that(resideInAnyPackage(packages("check.order"))));
+    }
+
+    @Test
+    void noTwoFilesInCheckShareAName() {
+        assertThat(HOUSE.that(resideInAnyPackage(packages("check"))).stream()
+                        .filter(JavaClass::isTopLevelClass)
+                        .map(JavaClass::getSimpleName)
+                        .filter(name -> !name.equals("package-info")))
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
+    }
+
     /**
      * The package {@code check} holds both what all checkers use and their catalogues, so the rule
      * is about files. A sealed type must name its cases, so that is no dependency.

@@ -21,23 +21,24 @@
  *     dev.anachron.check.session.MonotonicReads}, {@link dev.anachron.check.session.ReadYourWrites}</td></tr>
  * </table>
  *
- * <p>They work in these steps:
+ * <p>The checkers extend {@link OrderChecker}. Each package below this one does a step of their
+ * work, and uses only those before it:
  *
  * <ol>
- *   <li>{@link dev.anachron.check.order.dependency.Dependencies} holds what is certain: the sessions, the change that each read saw
- *       (reads-from), and the order in which the store keeps the changes of an object. That order is the {@link
- *       dev.anachron.check.order.version.VersionOrder}. Only the promises of Terry and others (1994) are about it; models that
- *       ask for some order are judged by the answers alone.
- *   <li>{@link dev.anachron.check.order.graph.Order} is a partial order of operations, as a graph. {@link
- *       dev.anachron.check.order.graph.Clocks} holds vector clocks (Fidge 1988, Mattern 1989), which tell quickly whether one
- *       operation came before another. {@link dev.anachron.check.order.dependency.ClientOrder} adds the order between the
- *       connections of an open client.
- *   <li>Reads of lists and sets show several changes at once, and so more edges: {@link
- *       dev.anachron.check.order.inference.ReadsOfGrowingObjects} (Elle, VLDB 2020).
- *   <li>A cycle is a breach. {@link dev.anachron.check.order.verdict.Witness} puts the shortest one into words.
- *   <li>Without a cycle the promise holds. {@link dev.anachron.check.order.verdict.Testable} says whether the history could have broken it.
- *   <li>If answers do not tell which change was read, {@link dev.anachron.check.order.ambiguous.AmbiguousReads} searches for a {@link
- *       dev.anachron.check.order.ambiguous.search.Serialization}, an order of operations that gives every answer.
+ *   <li>{@code version} finds the order in which the store keeps the changes of an object. Only the
+ *       promises of Terry and others (1994) are about it; models that ask for some order are judged
+ *       by the answers alone.
+ *   <li>{@code dependency} holds what is certain: the sessions, the order between the connections
+ *       of an open client, and the change that each read saw (reads-from).
+ *   <li>{@code graph} has the partial order of operations. Its vector clocks (Fidge 1988, Mattern
+ *       1989) tell quickly whether one operation came before another.
+ *   <li>{@code verdict} puts the shortest cycle into words, since a cycle is a breach. Without one
+ *       the promise holds, and it says whether the history could have broken it.
+ *   <li>{@code inference} adds the edges that follow from reads. Reads of lists and sets show
+ *       several changes at once, and so more edges (Elle, VLDB 2020).
+ *   <li>{@code ambiguous} searches for an order of operations that gives every answer, if answers
+ *       do not tell which change was read.
+ *   <li>{@code predecessor} finds a change that was seen without its predecessors.
  * </ol>
  *
  * <p>Models are defined by each session's view of all changes. With one abstract execution
