@@ -81,7 +81,8 @@ final class ContradictingCalls {
                 .map(call -> call.returnedNanos() > endNanos ? call.pending() : call)
                 .toList());
         long budget = LEAST_BUDGET + BUDGET_FACTOR * found.explored();
-        ContradictingCalls contradiction = new ContradictingCalls(encoded.effects(), prefix, budget);
+        ContradictingCalls contradiction =
+                new ContradictingCalls(encoded.effects(), prefix, budget);
         contradiction.forgetThePast();
         return contradiction.shrink();
     }

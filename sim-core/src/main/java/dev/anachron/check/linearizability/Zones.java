@@ -84,7 +84,8 @@ final class Zones {
         for (Operation operation : operations) {
             String key = operation.command().key();
             if (register == null || !register.key().equals(key)) {
-                register = byKey.computeIfAbsent(key, name -> new ZonedRegister(name, byKey.size()));
+                register =
+                        byKey.computeIfAbsent(key, name -> new ZonedRegister(name, byKey.size()));
             }
             boolean counts = !register.foreign() && Entries.counts(operation);
             if (counts) {

@@ -156,7 +156,9 @@ public final class ObservedLosses {
             ObservedObject object, int from, Predicate<Operation> eligible) {
         Set<Operation> lacked = new LinkedHashSet<>(neverShownFrom(object, from, eligible));
         Set<NodeId> asked = new TreeSet<>();
-        for (int i = from; i < object.reads().size() && !(object.type() instanceof ObservedCounter); i++) {
+        for (int i = from;
+                i < object.reads().size() && !(object.type() instanceof ObservedCounter);
+                i++) {
             boolean isFirstOfNode =
                     asked.add(SettlingTimes.node(object.reads().get(i).read()));
             if (isFirstOfNode && i > from && !lacked.isEmpty()) {
@@ -210,7 +212,8 @@ public final class ObservedLosses {
                     object.reads().get(from).read());
         } else if (from > 0 && !run.history().circumstances().leaderless()) {
             Operation last = object.reads().get(from - 1).read();
-            boolean nodeIsKnown = last.servedBy() != null || !(object.type() instanceof ObservedRegister);
+            boolean nodeIsKnown =
+                    last.servedBy() != null || !(object.type() instanceof ObservedRegister);
             addLosses(
                     neverShownFrom(
                             object,

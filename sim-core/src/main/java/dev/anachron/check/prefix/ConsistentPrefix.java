@@ -68,7 +68,8 @@ public final class ConsistentPrefix extends OrderChecker {
                     doubt, true, "All that was read is a beginning of one order of changes.");
         }
         return deps.knowledge().byStore() && Testable.byTwoChanges(deps)
-                ? ConstrainingReads.kept(doubt, true, "All changes fit one order that keeps each client's.")
+                ? ConstrainingReads.kept(
+                        doubt, true, "All changes fit one order that keeps each client's.")
                 : ConstrainingReads.kept(
                         doubt,
                         false,

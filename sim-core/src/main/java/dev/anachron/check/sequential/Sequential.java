@@ -105,7 +105,8 @@ public final class Sequential extends OrderChecker {
         int[] sorted = order.sorted();
         String reason = "It follows from linearizable, which holds.";
         return sorted != null
-                        && !Testable.byPast(deps, ConstrainingReads.telling(deps), Clocks.of(order, sorted))
+                        && !Testable.byPast(
+                                deps, ConstrainingReads.telling(deps), Clocks.of(order, sorted))
                 ? Verdict.untested(reason)
                 : Verdict.valid(reason);
     }

@@ -81,7 +81,8 @@ public final class Occasions {
         return switch (model) {
             case "read-your-writes" -> TestedGuarantees.follows(history, change, read, true);
             case "monotonic-reads" -> TestedGuarantees.follows(history, readOfValue, read, true);
-            case "writes-follow-reads" -> TestedGuarantees.follows(history, readOfValue, change, false);
+            case "writes-follow-reads" ->
+                TestedGuarantees.follows(history, readOfValue, change, false);
             default ->
                 MODELS_NEEDING_TWO_CHANGES.contains(model)
                         ? TestedGuarantees.follows(history, change, change, true)

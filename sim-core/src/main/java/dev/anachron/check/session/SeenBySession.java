@@ -111,7 +111,8 @@ final class SeenBySession {
                 deps.knowledge().ofReads(),
                 tested,
                 tested
-                        ? "None of " + ConstrainingReads.count(ConstrainingReads.telling(deps)) + " violated it."
+                        ? "None of " + ConstrainingReads.count(ConstrainingReads.telling(deps))
+                                + " violated it."
                         : untested);
     }
 

@@ -35,7 +35,11 @@ public final class TestedGuarantees {
 
     /** Whether some client changed something after a read. Any answer counts as a read; a conditional change or a dequeue is both. */
     static boolean changeAfterRead(History history) {
-        return follows(history, operation -> operation.command().answers(), TestedGuarantees::change, false)
+        return follows(
+                        history,
+                        operation -> operation.command().answers(),
+                        TestedGuarantees::change,
+                        false)
                 || history.operations().stream()
                         .filter(TestedGuarantees::change)
                         .map(Operation::command)

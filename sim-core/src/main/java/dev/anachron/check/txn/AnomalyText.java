@@ -69,7 +69,9 @@ final class AnomalyText {
         for (int transaction : transactions) {
             for (int key : allKeys(transaction)) {
                 int longest = longest(key);
-                if (longest != ValueWriters.NONE && shows(longest, transaction) && appended.add(key)) {
+                if (longest != ValueWriters.NONE
+                        && shows(longest, transaction)
+                        && appended.add(key)) {
                     keys(proof, writers.owner(longest)).add(key);
                 }
             }

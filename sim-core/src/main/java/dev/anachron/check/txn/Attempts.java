@@ -69,7 +69,8 @@ final class Attempts {
                 keys.add(write.key);
                 register(attempt, write);
             }
-            TransactionContents.actions(operation).forEach(action -> noteNameOrInitial(attempt, action));
+            TransactionContents.actions(operation)
+                    .forEach(action -> noteNameOrInitial(attempt, action));
         });
         PredicateReads predicateReads = new PredicateReads(history.operations(), keys);
         // Backwards, since the attempt that was read last is the one that may have committed.
@@ -124,7 +125,8 @@ final class Attempts {
 
     private void explain(Attempt attempt, PredicateReads predicateReads) {
         int written = 0;
-        for (Action action : predicateReads.onObjects(TransactionContents.actions(attempt.operation()))) {
+        for (Action action :
+                predicateReads.onObjects(TransactionContents.actions(attempt.operation()))) {
             if (action.kind().writes()) {
                 attempt.micros.add(MicroOperation.of(attempt.writes.get(written++)));
             } else {
@@ -139,8 +141,8 @@ final class Attempts {
     private void implyReads() {
         for (Attempt attempt : all) {
             if (attempt.outcome() == Outcome.INFO && attempt.tookEffect()) {
-                for (ImpliedRead read :
-                        ImpliedRead.of(TransactionContents.statements(attempt.operation()), attempt.writes)) {
+                for (ImpliedRead read : ImpliedRead.of(
+                        TransactionContents.statements(attempt.operation()), attempt.writes)) {
                     if (read.write().value instanceof Value.Int written) {
                         imply(attempt, read.write(), Value.of(written.number() - read.by()));
                     }

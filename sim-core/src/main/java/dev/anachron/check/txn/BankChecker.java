@@ -162,7 +162,8 @@ public final class BankChecker extends AbstractChecker {
                                 : state.objects().values().stream()
                                         .map(FinalState.Content::initial),
                         run.history().operations().stream()
-                                .flatMap(operation -> TransactionContents.actions(operation).stream())
+                                .flatMap(operation ->
+                                        TransactionContents.actions(operation).stream())
                                 .filter(action -> action.kind() == Action.Kind.READ
                                         && action.writer().isEmpty()
                                         && action.version() == 0)

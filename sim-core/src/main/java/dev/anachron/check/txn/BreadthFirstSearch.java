@@ -38,7 +38,8 @@ final class BreadthFirstSearch {
      * @param spread follows the edges of a place with {@link #reach}, until one closes a cycle
      */
     @Nullable
-    DependencyCycle from(int start, int shorterThan, IntFunction<@Nullable DependencyCycle> spread) {
+    DependencyCycle from(
+            int start, int shorterThan, IntFunction<@Nullable DependencyCycle> spread) {
         queue.cut(0);
         queue.add(start);
         depth[start] = 0;

@@ -32,7 +32,11 @@ final class CommitOrder {
     private final Components components;
 
     CommitOrder(
-            Transactions txns, ValueWriters writers, VersionChain versions, ReadSources reads, Isolation level) {
+            Transactions txns,
+            ValueWriters writers,
+            VersionChain versions,
+            ReadSources reads,
+            Isolation level) {
         this.txns = txns;
         this.writers = writers;
         this.versions = versions;

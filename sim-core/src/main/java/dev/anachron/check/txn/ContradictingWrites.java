@@ -61,7 +61,9 @@ record ContradictingWrites(
     }
 
     private IntStream sources(int reader) {
-        return on.operationsOf(reader).map(reads::source).filter(source -> source != ReadSources.NONE);
+        return on.operationsOf(reader)
+                .map(reads::source)
+                .filter(source -> source != ReadSources.NONE);
     }
 
     /**

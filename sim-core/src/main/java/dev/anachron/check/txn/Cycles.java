@@ -35,7 +35,8 @@ final class Cycles {
         for (int start = 0; start < graph.size() * automaton.states() && shortest > 2; start++) {
             if (within.size(within.at(start)) > 1 && (best == null || steps < MAX_STEPS)) {
                 int origin = start;
-                DependencyCycle found = paths.from(origin, shortest, place -> spread(place, origin));
+                DependencyCycle found =
+                        paths.from(origin, shortest, place -> spread(place, origin));
                 if (found != null) {
                     best = found;
                     shortest = found.size();

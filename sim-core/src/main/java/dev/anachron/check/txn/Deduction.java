@@ -21,7 +21,12 @@ final class Deduction {
     record Order(int earlier, int later, DependencyCycle otherwise) {}
 
     /** Two writes that fit in neither order, with a cycle for each, and the orders that follow before. */
-    record Proof(List<Order> steps, int left, int right, DependencyCycle before, DependencyCycle after) {}
+    record Proof(
+            List<Order> steps,
+            int left,
+            int right,
+            DependencyCycle before,
+            DependencyCycle after) {}
 
     private final VersionOrderProblem problem;
     private final Isolation level;
@@ -67,7 +72,8 @@ final class Deduction {
                         continue;
                     }
                     DependencyCycle first = cycleOf(known, left, right);
-                    DependencyCycle second = first == null && !learning ? null : cycleOf(known, right, left);
+                    DependencyCycle second =
+                            first == null && !learning ? null : cycleOf(known, right, left);
                     if (first != null && second != null) {
                         return shortened(known, left, right);
                     }

@@ -12,7 +12,8 @@ final class FirstSeen {
      * come earlier. It must do so if another value is read before and after it (Gibbons and Korach
      * 1997).
      */
-    static int[] chain(Transactions txns, ValueWriters writers, ReadSources reads, VersionChain known) {
+    static int[] chain(
+            Transactions txns, ValueWriters writers, ReadSources reads, VersionChain known) {
         Span span = Span.of(txns, reads);
         int[] firstReturn = new int[txns.operations()];
         int[] lastCall = new int[txns.operations()];

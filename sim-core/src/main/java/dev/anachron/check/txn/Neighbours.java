@@ -25,7 +25,11 @@ final class Neighbours {
 
     /** Selects from a history with the best order of writes so far. */
     Neighbours(
-            Transactions txns, ValueWriters writers, ReadSources reads, VersionChain versions, Ordering ordering) {
+            Transactions txns,
+            ValueWriters writers,
+            ReadSources reads,
+            VersionChain versions,
+            Ordering ordering) {
         this.txns = txns;
         this.reads = reads;
         this.versions = versions;

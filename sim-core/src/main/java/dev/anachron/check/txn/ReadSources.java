@@ -35,7 +35,8 @@ final class ReadSources {
 
     private boolean afterOwnWrite;
 
-    ReadSources(Transactions txns, ValueWriters writers, VersionChain versions, Anomalies anomalies) {
+    ReadSources(
+            Transactions txns, ValueWriters writers, VersionChain versions, Anomalies anomalies) {
         this.txns = txns;
         this.writers = writers;
         this.versions = versions;

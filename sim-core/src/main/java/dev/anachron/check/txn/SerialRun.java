@@ -37,7 +37,8 @@ final class SerialRun {
 
     private long steps;
 
-    private SerialRun(Transactions txns, ValueWriters writers, VersionChain versions, ReadSources reads) {
+    private SerialRun(
+            Transactions txns, ValueWriters writers, VersionChain versions, ReadSources reads) {
         this.txns = txns;
         this.versions = versions;
         this.span = Span.of(txns, reads);
@@ -46,7 +47,11 @@ final class SerialRun {
 
     /** All versions in the order in which they were written; empty if the search finds none. */
     static int[] chain(
-            Transactions txns, ValueWriters writers, VersionChain versions, ReadSources reads, long budget) {
+            Transactions txns,
+            ValueWriters writers,
+            VersionChain versions,
+            ReadSources reads,
+            long budget) {
         SerialRun run = new SerialRun(txns, writers, versions, reads);
         return run.complete(budget) ? run.chain() : new int[0];
     }

@@ -36,7 +36,12 @@ final class SerialStore {
 
     private long steps;
 
-    SerialStore(Transactions txns, ValueWriters writers, VersionChain versions, ReadSources reads, Span span) {
+    SerialStore(
+            Transactions txns,
+            ValueWriters writers,
+            VersionChain versions,
+            ReadSources reads,
+            Span span) {
         this.txns = txns;
         this.writers = writers;
         this.versions = versions;

@@ -179,7 +179,11 @@ final class VersionChain {
 
     /** Marks the versions that a list shows, and counts them. */
     private static int markShown(
-            Transactions txns, ValueWriters writers, int read, boolean[] known, Anomalies anomalies) {
+            Transactions txns,
+            ValueWriters writers,
+            int read,
+            boolean[] known,
+            Anomalies anomalies) {
         int key = txns.key(read);
         int reader = writers.owner(read);
         int count = 0;

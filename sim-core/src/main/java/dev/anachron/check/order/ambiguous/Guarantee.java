@@ -2,6 +2,7 @@ package dev.anachron.check.order.ambiguous;
 
 import dev.anachron.check.order.ambiguous.search.Serialization;
 import dev.anachron.check.order.dependency.Dependencies;
+
 import java.util.List;
 
 /** What a session guarantee (Terry and others, 1994) demands of the changes that a read includes. */

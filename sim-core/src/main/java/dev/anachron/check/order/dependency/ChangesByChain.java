@@ -1,6 +1,7 @@
 package dev.anachron.check.order.dependency;
 
 import dev.anachron.check.IntList;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package dev.anachron.check.order.graph;
 
 import dev.anachron.check.IntList;
+
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 

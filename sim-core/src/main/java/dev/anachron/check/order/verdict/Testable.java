@@ -3,6 +3,7 @@ package dev.anachron.check.order.verdict;
 import dev.anachron.check.order.dependency.ChangesByChain;
 import dev.anachron.check.order.dependency.Dependencies;
 import dev.anachron.check.order.graph.Clocks;
+
 import java.util.function.IntPredicate;
 
 /**

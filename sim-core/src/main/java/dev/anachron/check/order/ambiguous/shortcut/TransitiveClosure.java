@@ -2,6 +2,7 @@ package dev.anachron.check.order.ambiguous.shortcut;
 
 import dev.anachron.check.IntList;
 import dev.anachron.check.order.ambiguous.search.WorkBudget;
+
 import java.util.Arrays;
 
 /**
