@@ -124,12 +124,10 @@ final class DividingFaults {
         return lasts(fault) ? SimTime.plus(fault.atNanos(), fault.forNanos()) : fault.atNanos();
     }
 
-    /** Whether the fault has a duration. {@code Fault.lasts} is not defined for the types that are excluded here. */
+    /** Whether the fault has a duration. That of a rolling fault is not planned, so it has none. */
     static boolean lasts(PlannedFault planned) {
-        return switch (planned.fault().type()) {
-            case RESTART, ROLLING_RESTART, UPGRADE, TIMEOUT, TRANSFER, MEMBERSHIP, REMOVAL -> false;
-            default -> planned.fault().lasts();
-        };
+        return planned.fault().lasts()
+                && planned.fault().type().course() != FaultType.Course.ROLLING;
     }
 
     private static boolean isRepeated(PlannedFault fault) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -61,19 +62,19 @@ record SurvivingWrites(Judged judged) {
     }
 
     private Stream<String> clues(boolean cutsPower) {
-        Optional<String> stranded = crashes(FaultType.CRASH, FaultType.POWER_CUT)
+        Optional<String> stranded = crashes(FaultType::takesDown)
                 .filter(crash -> restartAfter(crash) == SimTime.NEVER)
                 .flatMap(this::lastWrites)
                 .distinct()
                 .flatMap(write -> StrandedWrite.sentence(write, judged.dossier()).stream())
                 .findFirst();
-        Optional<String> unsynced = crashes(FaultType.CRASH)
+        Optional<String> unsynced = crashes(FaultType.CRASH::equals)
                 .filter(crash -> !cutsPower && keptUnsyncedWrites(crash))
                 .findFirst()
                 .map(crash -> "The crash at " + SimTime.moment(crash.atNanos)
                         + " kept the writes that were not synced, because it stops only the process."
                         + " The fault 'power-cut' loses them.");
-        Optional<String> delivered = crashes(FaultType.CRASH, FaultType.POWER_CUT)
+        Optional<String> delivered = crashes(FaultType::takesDown)
                 .filter(this::deliveredAfterwards)
                 .findFirst()
                 .map(crash -> "Messages outlive their sender: those of " + crash.node
@@ -96,9 +97,9 @@ record SurvivingWrites(Judged judged) {
                 .max(Comparator.comparingLong(Operation::invokedNanos));
     }
 
-    private Stream<Crash> crashes(FaultType... types) {
+    private Stream<Crash> crashes(Predicate<FaultType> ofType) {
         return judged.faults().stream()
-                .filter(fault -> List.of(types).contains(fault.type()))
+                .filter(fault -> ofType.test(fault.type()))
                 .flatMap(fault ->
                         fault.parties().stream().map(node -> new Crash(node, fault.atNanos())))
                 .limit(CRASHES_AT_MOST);
@@ -129,7 +130,7 @@ record SurvivingWrites(Judged judged) {
         if (writtenNanos <= flushNanos) {
             return false;
         }
-        List<NodeId> down = crashes(FaultType.CRASH)
+        List<NodeId> down = crashes(FaultType.CRASH::equals)
                 .filter(earlier ->
                         earlier.atNanos <= crash.atNanos && restartAfter(earlier) > crash.atNanos)
                 .map(Crash::node)

@@ -67,10 +67,8 @@ final class UnintendedEffects {
     private static Optional<String> restartOfRunningNode(Judged judged) {
         List<FaultReport> faults =
                 judged.variant().drawn().isNothing() ? judged.faults() : List.of();
-        List<FaultReport> crashes = faults.stream()
-                .filter(fault ->
-                        fault.type() == FaultType.CRASH || fault.type() == FaultType.POWER_CUT)
-                .toList();
+        List<FaultReport> crashes =
+                faults.stream().filter(fault -> fault.type().takesDown()).toList();
         for (FaultReport restart : faults.stream()
                 .filter(fault -> fault.type() == FaultType.RESTART)
                 .toList()) {

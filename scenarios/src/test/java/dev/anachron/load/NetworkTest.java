@@ -28,6 +28,7 @@ import dev.anachron.scenario.Setup.Links;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.Quality;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -101,7 +102,7 @@ class NetworkTest {
                 Arguments.of(
                         "bandwidth: { rate: 2MB/s }",
                         on(EVERYTHING, new Bandwidth(2_000_000, 64_000))),
-                Arguments.of("jam: {}", on(EVERYTHING, new Hold("jam", Long.MAX_VALUE))),
+                Arguments.of("jam: {}", on(EVERYTHING, new Hold(FaultType.JAM, Long.MAX_VALUE))),
                 Arguments.of(
                         "hold: { from: leader, to: [n3, c1], key: x, at-most: 1, number: 506 }",
                         on(
@@ -112,7 +113,7 @@ class NetworkTest {
                                         null,
                                         "x",
                                         506L),
-                                new Hold("hold", 1))),
+                                new Hold(FaultType.HOLD, 1))),
                 Arguments.of("partition: bridge", new Shaped("bridge")),
                 Arguments.of(
                         "partition: { links: [n1-n3, n2->n3] }",

@@ -4,7 +4,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.StepRule;
-import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -114,9 +113,7 @@ public sealed interface ConsensusClaim extends Claim {
             @Nullable FaultChanged fault) implements Decision {
         /** Whether the data was in a buffer of the process, so that a crash without a power cut lost it. */
         public boolean wasInProcess() {
-            return fault != null
-                    && fault.description().type() != FaultType.DISK
-                    && fault.description().type() != FaultType.POWER_CUT;
+            return fault != null && !fault.description().type().strikesDisks();
         }
     }
 

@@ -11,10 +11,8 @@ public interface Fault {
     /** Begins the fault, and resolves its targets. */
     Strike inject(World world);
 
-    /** The category of the fault, for reports and stories. */
-    default FaultType type() {
-        return FaultType.OTHER;
-    }
+    /** The type of the fault, which has its noun and its traits. */
+    FaultType type();
 
     /** Whether the fault divides parties into groups that cannot reach each other in either direction. */
     default boolean splits() {
@@ -28,30 +26,12 @@ public interface Fault {
 
     /** The failures that the fault causes. */
     default List<FailureMode> failureModes() {
-        return usualFailureModes(type());
-    }
-
-    /** The failures that faults of a type usually cause; all failures if the type is too general to say. */
-    static List<FailureMode> usualFailureModes(FaultType type) {
-        return switch (type) {
-            case PARTITION, LOSS -> List.of(FailureMode.LOSS);
-            case DELAY, PAUSE, GARBAGE_COLLECTION, SLOWNESS -> List.of(FailureMode.DELAY);
-            case JAM, HOLD, REORDERING -> List.of(FailureMode.DELAY, FailureMode.REORDERING);
-            case BANDWIDTH -> List.of(FailureMode.DELAY, FailureMode.LOSS);
-            case DUPLICATION -> List.of(FailureMode.DUPLICATION);
-            case SPARING -> List.of(FailureMode.REORDERING);
-            case CRASH, POWER_CUT, RESTART, ROLLING_RESTART, UPGRADE -> List.of(FailureMode.CRASH);
-            case FAILOVERS -> List.of(FailureMode.LOSS, FailureMode.CRASH);
-            case TIMEOUT, CLOCK -> List.of(FailureMode.WRONG_CLOCKS);
-            case BYZANTINE -> List.of(FailureMode.TRAITORS);
-            case TRANSFER, MEMBERSHIP, REMOVAL -> List.of(FailureMode.RECONFIGURATION);
-            case CORRUPTION, DISK, EXCEPTION, OTHER -> List.of(FailureMode.values());
-        };
+        return type().failureModes();
     }
 
     /** Whether the fault lasts until it heals. A fault without duration is over at once. */
     default boolean lasts() {
-        return true;
+        return type().lasts();
     }
 
     /**

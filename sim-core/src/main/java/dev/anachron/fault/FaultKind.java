@@ -16,7 +16,7 @@ import java.util.function.Function;
  * @param summary a description in one sentence
  * @param shape the form of the key's value
  * @param settings its settings
- * @param lasting whether the fault can heal by itself ({@code for:}), unlike a restart
+ * @param timing which of the keys {@code for}, {@code until} and {@code every} it takes
  * @param factory creates the fault; throws an IllegalArgumentException with a message for the
  *     scenario's author if the arguments do not fit together
  */
@@ -25,8 +25,26 @@ public record FaultKind(
         String summary,
         Shape shape,
         List<Setting> settings,
-        boolean lasting,
+        Timing timing,
         Function<Arguments, Fault> factory) {
+
+    /** Whether the fault can heal by itself ({@code for:}), unlike a restart. */
+    public boolean lasting() {
+        return timing != Timing.INSTANT;
+    }
+
+    /** Whether a kind takes {@code for} and {@code until} to end, and {@code every} to repeat. */
+    public enum Timing {
+        /** The fault is over at once, so it takes none of these keys. */
+        INSTANT,
+        /**
+         * Healing and striking again in one instant changes nothing, so {@code every} is refused on
+         * fixed targets.
+         */
+        STEADY,
+        /** Healing and striking again has an effect: a hold, for example, releases its messages. */
+        RENEWABLE
+    }
 
     /** The forms of a fault's argument. */
     public enum Shape {

@@ -10,6 +10,7 @@
  * <li>{@code process.Crash} and {@code process.Pause}: faults of a process.
  * <li>{@code link.LinkFault}: a {@code Filter} selects messages, and a {@code LinkEffect} such as {@code Delay} changes them.
  * <li>{@code FaultKind}: how a scenario names a fault and its settings. {@code Faults} lists all kinds.
+ * <li>{@code trace.FaultType}: the noun and the traits by which checkers and reports know a fault.
  * </ol>
  *
  * <p>A fault begins at a time, or at a {@code Trigger}. The package {@code engine.faults} does that, and implements

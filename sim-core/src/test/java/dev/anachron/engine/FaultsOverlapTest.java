@@ -30,6 +30,7 @@ import dev.anachron.fault.process.Slow;
 import dev.anachron.network.Topology;
 import dev.anachron.testing.Echo;
 import dev.anachron.testing.Setups;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
 import java.util.List;
 import java.util.stream.Stream;
@@ -78,7 +79,7 @@ class FaultsOverlapTest {
                 arguments("clock frozen", clock(new ClockFault.Frozen())),
                 arguments("loss", links(new Loss(1, 0))),
                 arguments("delay", links(new Delay(TEN_MILLIS))),
-                arguments("jam", links(new Hold("jam", Long.MAX_VALUE))),
+                arguments("jam", links(new Hold(FaultType.JAM, Long.MAX_VALUE))),
                 arguments("partition", new Partition(List.of(List.of("c1"), List.of("n1")), false)),
                 arguments("partition halves", new Shaped("halves")),
                 arguments("partition of a link", new CutLinks(List.of(link))),

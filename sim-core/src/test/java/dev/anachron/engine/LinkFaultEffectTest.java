@@ -26,6 +26,7 @@ import dev.anachron.spi.Response;
 import dev.anachron.spi.Settings;
 import dev.anachron.testing.Echo;
 import dev.anachron.testing.Setups;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
@@ -102,14 +103,15 @@ class LinkFaultEffectTest {
 
     @Test
     void aJamHoldsEverythingAndThenFloods() {
-        Run run = run(echo().fault(0, 400, new LinkFault(TOLD, new Hold("jam", Long.MAX_VALUE))));
+        Run run = run(
+                echo().fault(0, 400, new LinkFault(TOLD, new Hold(FaultType.JAM, Long.MAX_VALUE))));
         assertThat(told(run)).containsExactly("1@410ms", "2@410ms", "3@410ms", "4@410ms");
         assertThat(effects(run)).isEqualTo(Map.of("messagesHeld", 4L));
     }
 
     @Test
     void aHeldMessageArrivesAfterTheLaterOnes() {
-        Fault hold = new LinkFault(ofType("n1", "n2", "Told"), new Hold("hold", 1));
+        Fault hold = new LinkFault(ofType("n1", "n2", "Told"), new Hold(FaultType.HOLD, 1));
         Run run = run(echo().fault(225, 200, hold));
         assertThat(told(run)).containsExactly("1@230ms", "3@270ms", "4@290ms", "2@435ms");
         assertThat(effects(run)).isEqualTo(Map.of("messagesHeld", 1L));
@@ -224,7 +226,7 @@ class LinkFaultEffectTest {
     @Test
     void whatWasHeldIsDelayedOnce() {
         Fault delay = new LinkFault(TOLD, new Delay(TEN_MILLIS));
-        Fault jam = new LinkFault(TOLD, new Hold("jam", Long.MAX_VALUE));
+        Fault jam = new LinkFault(TOLD, new Hold(FaultType.JAM, Long.MAX_VALUE));
         Run run = run(echo().fault(0, -1, delay).fault(1, 399, jam));
         assertThat(told(run)).containsExactly("1@420ms", "2@420ms", "3@420ms", "4@420ms");
         assertThat(run.faults().get(0).effects()).isEqualTo(Map.of("messagesDelayed", 4L));
@@ -240,7 +242,7 @@ class LinkFaultEffectTest {
         assertThat(told(run)).containsExactly("2@250ms", "3@270ms", "4@290ms");
         assertThat(run.faults().get(1).effects()).isEqualTo(Map.of("messagesSpared", 1L));
 
-        Fault jam = new LinkFault(TOLD, new Hold("jam", Long.MAX_VALUE));
+        Fault jam = new LinkFault(TOLD, new Hold(FaultType.JAM, Long.MAX_VALUE));
         Fault soon = new LinkFault(TOLD, new Spare(SimTime.millis(3)));
         assertThat(told(run(echo().fault(0, 400, jam).fault(225, 20, soon))))
                 .containsExactly("2@243ms", "1@410ms", "3@410ms", "4@410ms");
@@ -378,7 +380,7 @@ class LinkFaultEffectTest {
     /** What a jam lets go leaves again at that instant, and queues where the link is narrow. */
     @Test
     void aFloodQueuesOnANarrowLink() {
-        Fault jam = new LinkFault(TOLD, new Hold("jam", Long.MAX_VALUE));
+        Fault jam = new LinkFault(TOLD, new Hold(FaultType.JAM, Long.MAX_VALUE));
         Fault narrow = new LinkFault(TOLD, new Bandwidth(980, 1_000));
         Run run = run(echo().fault(0, 400, jam).fault(1, -1, narrow));
         assertThat(told(run)).containsExactly("1@460ms", "2@510ms", "3@560ms", "4@610ms");

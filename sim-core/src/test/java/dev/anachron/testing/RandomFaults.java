@@ -25,6 +25,7 @@ import dev.anachron.fault.process.Pause;
 import dev.anachron.fault.process.RollingRestart;
 import dev.anachron.fault.process.Slow;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -122,8 +123,8 @@ public final class RandomFaults {
             case 3 -> new Delay(late);
             case 4 -> new Corrupt(0.2, false);
             case 5 -> new Bandwidth(20_000, 2_000);
-            case 6 -> new Hold("jam", Long.MAX_VALUE);
-            default -> new Hold("hold", 3);
+            case 6 -> new Hold(FaultType.JAM, Long.MAX_VALUE);
+            default -> new Hold(FaultType.HOLD, 3);
         };
         boolean cut = random.chance(0.25);
         Fault shape = new Shaped(random.pick(Shaped.SHAPES));

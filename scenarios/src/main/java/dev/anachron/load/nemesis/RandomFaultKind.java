@@ -1,6 +1,7 @@
 package dev.anachron.load.nemesis;
 
 import dev.anachron.spi.Spelling;
+import dev.anachron.trace.FaultType;
 
 import java.util.Comparator;
 import java.util.List;
@@ -8,26 +9,26 @@ import java.util.stream.Stream;
 
 /** The kinds of faults that a nemesis or a hunt draws. A hunt's draws depend on their order. */
 public enum RandomFaultKind {
-    PARTITION(10, InNemesis.FOR_GOOD),
-    HOLD(8, InNemesis.UNUSED),
-    CRASH(6, InNemesis.FOR_GOOD),
-    RESTART(4, InNemesis.UNUSED),
-    POWER_CUT(1, InNemesis.FOR_GOOD),
-    TIMEOUT(8, InNemesis.UNUSED),
-    PAUSE(3, InNemesis.FOR_GOOD),
-    LOSS(4, InNemesis.DISTURBS, DrawnSetting.SHARE),
-    DELAY(4, InNemesis.DISTURBS, DrawnSetting.BY),
-    DUPLICATE(3, InNemesis.DISTURBS, DrawnSetting.SHARE),
-    REORDER(1, InNemesis.DISTURBS, DrawnSetting.SHARE),
-    CLOCK(2, InNemesis.DISTURBS, DrawnSetting.DRIFT, DrawnSetting.JUMP),
-    DISK(1, InNemesis.TAKES_OUT, DrawnSetting.SLOW),
-    MEMBERSHIP(5, InNemesis.UNUSED),
-    TRANSFER(3, InNemesis.UNUSED),
-    BYZANTINE(15, InNemesis.UNUSED),
-    REPLAY(3, InNemesis.UNUSED),
-    CORRUPT(0, InNemesis.DISTURBS, DrawnSetting.SHARE),
-    JAM(0, InNemesis.TAKES_OUT),
-    SLOW(0, InNemesis.DISTURBS, DrawnSetting.TIMES);
+    PARTITION(FaultType.PARTITION, 10, InNemesis.FOR_GOOD),
+    HOLD(FaultType.HOLD, 8, InNemesis.UNUSED),
+    CRASH(FaultType.CRASH, 6, InNemesis.FOR_GOOD),
+    RESTART(FaultType.RESTART, 4, InNemesis.UNUSED),
+    POWER_CUT(FaultType.POWER_CUT, 1, InNemesis.FOR_GOOD),
+    TIMEOUT(FaultType.TIMEOUT, 8, InNemesis.UNUSED),
+    PAUSE(FaultType.PAUSE, 3, InNemesis.FOR_GOOD),
+    LOSS(FaultType.LOSS, 4, InNemesis.DISTURBS, DrawnSetting.SHARE),
+    DELAY(FaultType.DELAY, 4, InNemesis.DISTURBS, DrawnSetting.BY),
+    DUPLICATE(FaultType.DUPLICATION, 3, InNemesis.DISTURBS, DrawnSetting.SHARE),
+    REORDER(FaultType.REORDERING, 1, InNemesis.DISTURBS, DrawnSetting.SHARE),
+    CLOCK(FaultType.CLOCK, 2, InNemesis.DISTURBS, DrawnSetting.DRIFT, DrawnSetting.JUMP),
+    DISK(FaultType.DISK, 1, InNemesis.TAKES_OUT, DrawnSetting.SLOW),
+    MEMBERSHIP(FaultType.MEMBERSHIP, 5, InNemesis.UNUSED),
+    TRANSFER(FaultType.TRANSFER, 3, InNemesis.UNUSED),
+    BYZANTINE(FaultType.BYZANTINE, 15, InNemesis.UNUSED),
+    REPLAY(FaultType.DUPLICATION, 3, InNemesis.UNUSED),
+    CORRUPT(FaultType.CORRUPTION, 0, InNemesis.DISTURBS, DrawnSetting.SHARE),
+    JAM(FaultType.JAM, 0, InNemesis.TAKES_OUT),
+    SLOW(FaultType.SLOWNESS, 0, InNemesis.DISTURBS, DrawnSetting.TIMES);
 
     /** The kinds that a hunt draws. */
     public static final List<RandomFaultKind> OF_HUNT =
@@ -50,13 +51,15 @@ public enum RandomFaultKind {
     /** How often a hunt draws this kind, compared with the others. */
     public final int weight;
 
+    private final FaultType type;
     private final InNemesis inNemesis;
     private final String text = Spelling.of(this);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     private final List<DrawnSetting> settings;
 
-    RandomFaultKind(int weight, InNemesis inNemesis, DrawnSetting... settings) {
+    RandomFaultKind(FaultType type, int weight, InNemesis inNemesis, DrawnSetting... settings) {
+        this.type = type;
         this.weight = weight;
         this.inNemesis = inNemesis;
         this.settings = List.of(settings);
@@ -82,7 +85,7 @@ public enum RandomFaultKind {
         return inNemesis == InNemesis.FOR_GOOD;
     }
 
-    public boolean lasts() {
-        return this != RESTART && this != TIMEOUT && this != MEMBERSHIP && this != TRANSFER;
+    public FaultType type() {
+        return type;
     }
 }

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -37,22 +36,6 @@ final class FaultValues {
             Map.entry("disk", "disk fault"),
             Map.entry("byzantine", "Byzantine fault"),
             Map.entry("membership", "change of members"));
-
-    private static final Map<String, String> PREPOSITIONS =
-            Map.of("transfer", "to", "timeout", "on", "clock", "on", "disk", "on");
-
-    private static final Set<FaultType> CONTINUOUS = Set.of(
-            FaultType.PARTITION,
-            FaultType.LOSS,
-            FaultType.DELAY,
-            FaultType.JAM,
-            FaultType.REORDERING,
-            FaultType.DUPLICATION,
-            FaultType.CORRUPTION,
-            FaultType.BANDWIDTH,
-            FaultType.GARBAGE_COLLECTION,
-            FaultType.SLOWNESS,
-            FaultType.BYZANTINE);
 
     private static final int NAMES_AT_MOST = 5;
 
@@ -84,7 +67,7 @@ final class FaultValues {
         party = "fault " + index;
         written.entries().stream()
                 .filter(entry -> !FaultsReader.TIMES.contains(entry.key()))
-                .forEach(this::kind);
+                .forEach(entry -> kind(entry, planned.fault().type()));
         String at = SimTime.span(planned.atNanos());
         if (planned.when() != null) {
             String earliest = planned.atNanos() == 0 ? "" : " after " + at;
@@ -109,18 +92,18 @@ final class FaultValues {
     private static boolean goesOn(PlannedFault planned) {
         return planned.forNanos() == SimTime.NEVER
                 && planned.until() == null
-                && CONTINUOUS.contains(planned.fault().type());
+                && planned.fault().type().course() == FaultType.Course.CONTINUOUS;
     }
 
-    private void kind(Entry kind) {
+    private void kind(Entry kind, FaultType type) {
         add(Part.KIND, NOUNS.getOrDefault(kind.key(), kind.key()));
-        String relation = PREPOSITIONS.getOrDefault(kind.key(), "of") + " ";
+        String relation = type.preposition() + " ";
         if (kind.value() instanceof Mapping keys) {
             String ends = targets("from ", keys.value("from")) + targets("to ", keys.value("to"));
             add(Part.TARGETS, (targets(relation, keys.value("on")) + ends).strip());
             List<Entry> settings = keys.without(List.of("on", "from", "to")).entries();
             add(Part.DETAILS, details(settings.stream().map(FaultValues::text).toList()));
-        } else if (kind.key().equals("partition")) {
+        } else if (type == FaultType.PARTITION) {
             add(Part.TARGETS, sides(kind.value()));
         } else {
             add(Part.TARGETS, targets(relation, kind.value()).strip());

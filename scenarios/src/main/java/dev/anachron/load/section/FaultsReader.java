@@ -11,6 +11,8 @@ import dev.anachron.fault.Targets;
 import dev.anachron.fault.Trigger;
 import dev.anachron.fault.link.Loss;
 import dev.anachron.fault.link.Replay;
+import dev.anachron.fault.process.Gc;
+import dev.anachron.fault.process.Pause;
 import dev.anachron.fault.process.Upgrade;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Format;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,23 +88,6 @@ public final class FaultsReader {
             new Key("remove", TargetsReader.syntax(), "The nodes that leave."));
 
     private static final List<String> ADD_OR_REMOVE = Key.names(MEMBERS);
-
-    /** Kinds for which {@code every} is refused on fixed targets, since healing and striking again in one instant changes nothing. */
-    private static final List<String> NO_GAP_KINDS = List.of(
-            "partition",
-            "loss",
-            "delay",
-            "duplicate",
-            "corrupt",
-            "reorder",
-            "bandwidth",
-            "crash",
-            "power-cut",
-            "pause",
-            "gc",
-            "slow",
-            "disk",
-            "clock");
 
     public static final String OMITTED = "omitted";
 
@@ -280,12 +266,12 @@ public final class FaultsReader {
         }
         if (every >= SHORTEST_INTERVAL
                 && every < length
-                && NO_GAP_KINDS.contains(kind.name())
+                && kind.timing() == FaultKind.Timing.STEADY
                 && !drawsAgain(arguments)) {
             fields.refuse(
                     "every",
                     "'every' leaves no gap: the fault would heal and at once strike the same targets again; expected no 'every', or for gaps "
-                            + (List.of("pause", "gc").contains(kind.name())
+                            + (namesPause(kind.name()::equals)
                                     ? "gc: { on: …, pause: …, every: … }"
                                     : "one fault with 'at' and 'for' for each time"));
         }
@@ -299,6 +285,11 @@ public final class FaultsReader {
                 .delaysAllOf(moments.durationNanos());
         return new PlannedFault(at, lasting ? SimTime.NEVER : length, every, fault, when, until)
                 .after(omitted.size(), omitsSameKind);
+    }
+
+    /** Whether a written fault is a pause or a series of pauses, which {@code gc} can repeat. */
+    private static boolean namesPause(Predicate<String> hasKey) {
+        return hasKey.test(Pause.KIND.name()) || hasKey.test(Gc.KIND.name());
     }
 
     /** Whether the next strike of a fault is likely to have other targets. */
@@ -358,7 +349,7 @@ public final class FaultsReader {
             fields.refuse(
                     "every",
                     "this fault never strikes a second time, since 'for' is the length of the whole series; expected "
-                            + (fields.has("pause") || fields.has("gc")
+                            + (namesPause(fields::has)
                                     ? "for repeated pauses gc: { on: leader, retarget: true, pause: "
                                             + Quantities.durationText(length) + ", every: "
                                             + Quantities.durationText(every) + " }"

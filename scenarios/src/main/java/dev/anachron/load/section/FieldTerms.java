@@ -1,10 +1,15 @@
 package dev.anachron.load.section;
 
 import dev.anachron.base.Lists;
+import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultKind.Shape;
+import dev.anachron.fault.Faults;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * A table of hints for words from textbooks and other tools that a scenario does not accept: {@code kill} gets "did you mean 'crash'?".
@@ -22,9 +27,11 @@ public final class FieldTerms {
     private static final String STEP = "script";
     private static final String FAULT = "faults";
     private static final String LEVEL = "clients|clients.consistency|script";
-    private static final String ON_LINKS =
-            "faults.(delay|loss|duplicate|corrupt|reorder|bandwidth)";
-    private static final String ON_NODES = "faults.(clock|gc|pause|slow|disk)";
+    private static final String ON_LINKS = steadyFaults(kind -> kind.shape() == Shape.LINKS);
+    private static final String ON_NODES =
+            steadyFaults(kind -> kind.shape() == Shape.ON_TARGETS || kind.shape() == Shape.PARTIES);
+    private static final String WITH_SHARE = steadyFaults(
+            kind -> kind.settings().stream().anyMatch(setting -> setting.name().equals("share")));
 
     private static final String QUORUMS = "quorum|lab-store";
     private static final String WITH_GUARANTEES = "raft|paxos|zab|primary-backup|lab-store";
@@ -231,10 +238,7 @@ public final class FieldTerms {
                     "between|link|" + A_NODE,
                     "'from' and 'to' select the messages, for example from: n1, to: n2"),
             key("faults.delay", "latency|lag|amount|time", "faults.delay.by"),
-            key(
-                    "faults.(loss|duplicate|corrupt|reorder)",
-                    "rate|probability|percent|chance|p",
-                    "share"),
+            key(WITH_SHARE, "rate|probability|percent|chance|p", "share"),
             key(ON_NODES, A_NODE, "on"),
             advice(
                     "faults.clock",
@@ -365,6 +369,14 @@ public final class FieldTerms {
 
     private static Optional<Hint> first(List<Term> terms, Guess guess) {
         return Lists.first(terms, term -> term.fits(guess)).map(term -> term.hintFor(guess));
+    }
+
+    /** A pattern for the sections of some steady faults. Other tools have such faults, too. */
+    private static String steadyFaults(Predicate<FaultKind> which) {
+        return Faults.ALL.stream()
+                .filter(kind -> kind.timing() == FaultKind.Timing.STEADY && which.test(kind))
+                .map(FaultKind::name)
+                .collect(Collectors.joining("|", "faults.(", ")"));
     }
 
     private static String plain(String word) {

@@ -316,9 +316,11 @@ public final class UnusedSettings {
                     problems.effect(entry, planned.forNanos() > remainingNanos ? reason : null);
                 case "every" ->
                     problems.effect(entry, planned.everyNanos() >= remainingNanos ? reason : null);
-                case "upgrade", "rolling-restart" ->
-                    new RestartTurns(setup, planned, entry.place(), problems).check();
-                default -> {}
+                default -> {
+                    if (!FaultsReader.TIMES.contains(entry.key())) {
+                        new RestartTurns(setup, planned, entry.place(), problems).check();
+                    }
+                }
             }
         }
     }

@@ -7,6 +7,7 @@ import dev.anachron.fault.World;
 import dev.anachron.network.DeliveryDecision;
 import dev.anachron.network.Envelope;
 import dev.anachron.network.LinkRule;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Collection;
 import java.util.List;
@@ -59,6 +60,11 @@ public record ForcedDeliveries(SortedMap<MessageOnLink, Long> places) implements
             int index = counts.merge(new MessageOnLink(from, to, type, 0), 1, Integer::sum);
             return new MessageOnLink(from, to, type, index);
         }
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.OTHER;
     }
 
     @Override

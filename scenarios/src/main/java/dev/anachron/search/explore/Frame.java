@@ -73,14 +73,12 @@ record Frame(
                         "fault " + i
                                 + " waits for an event, and could do so beyond the start of the search; expected 'at' and 'for' in its place");
             }
-            FaultKind kind = kind(draft.keys(item));
-            boolean outlasts = kind.lasting()
-                    && planned.fault().lasts()
-                    && planned.forNanos() > endNanos - planned.atNanos();
+            boolean outlasts =
+                    planned.fault().lasts() && planned.forNanos() > endNanos - planned.atNanos();
             String remaining = Quantities.durationText(endNanos - planned.atNanos());
             String fault = (outlasts ? draft.with(item + ".for", remaining) : draft).text(item);
             faults.add(fault);
-            if (!LINK_SHAPES.contains(kind.shape())) {
+            if (!LINK_SHAPES.contains(kind(draft.keys(item)).shape())) {
                 ofNodes.add(fault);
             }
         }

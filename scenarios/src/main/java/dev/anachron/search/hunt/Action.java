@@ -58,7 +58,7 @@ final class Action {
                 && random.chance(0.12);
         this.kind = restarts ? RandomFaultKind.RESTART : random.pick(configuration.kinds());
         boolean hasLeaders = sampler.vocabulary().cues().contains(Cue.ELECTION);
-        boolean hitsFollower = kind == RandomFaultKind.TIMEOUT || kind == RandomFaultKind.TRANSFER;
+        boolean hitsFollower = kind.type().choosesLeader();
         boolean hitsMessages = switch (kind) {
             case HOLD, LOSS, DELAY, DUPLICATE, REORDER, REPLAY -> true;
             default -> false;
@@ -84,7 +84,7 @@ final class Action {
                         ? 2 * scales.timeoutNanos()
                         : scales.scaleNanos(random))
                 * (until == null ? 1 : 2);
-        this.until = kind.lasts() ? until : null;
+        this.until = kind.type().lasts() ? until : null;
     }
 
     /**
@@ -137,7 +137,7 @@ final class Action {
         Tree when = event == null || afterNanos == 0
                 ? event
                 : event.with(TREES.entry("after", Times.text(afterNanos)));
-        long forNanos = kind.lasts()
+        long forNanos = kind.type().lasts()
                 ? Times.rounded(random.between(scaleNanos / 3, scaleNanos * 5 / 3))
                 : SimTime.NEVER;
         return new RandomFault(kind, atNanos, when, until, forNanos, argument);

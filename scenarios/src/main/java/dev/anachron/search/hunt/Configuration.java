@@ -3,6 +3,7 @@ package dev.anachron.search.hunt;
 import static dev.anachron.search.hunt.FaultSampler.TREES;
 
 import dev.anachron.base.RandomStream;
+import dev.anachron.fault.link.Replay;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Parties;
@@ -132,18 +133,10 @@ record Configuration(
     private static boolean isTolerated(RandomFaultKind kind, Set<FailureMode> tolerated) {
         return tolerated.containsAll(
                 switch (kind) {
-                    case PARTITION, LOSS -> List.of(FailureMode.LOSS);
-                    case HOLD, REORDER -> List.of(FailureMode.DELAY, FailureMode.REORDERING);
-                    case CRASH, RESTART, POWER_CUT -> List.of(FailureMode.CRASH);
-                    case TIMEOUT, CLOCK -> List.of(FailureMode.WRONG_CLOCKS);
-                    case PAUSE, DELAY, DISK -> List.of(FailureMode.DELAY);
-                    case DUPLICATE -> List.of(FailureMode.DUPLICATION);
-                    case REPLAY ->
-                        List.of(FailureMode.DUPLICATION, FailureMode.DELAY, FailureMode.REORDERING);
-                    case MEMBERSHIP, TRANSFER -> List.of(FailureMode.RECONFIGURATION);
-                    case BYZANTINE -> List.of(FailureMode.TRAITORS);
-                    case CORRUPT, JAM, SLOW ->
-                        throw new IllegalArgumentException("no hunt draws " + kind.text());
+                    // Unless a hunt is told to damage disks, it only slows them down.
+                    case DISK -> List.of(FailureMode.DELAY);
+                    case REPLAY -> Replay.FAILURE_MODES;
+                    default -> kind.type().failureModes();
                 });
     }
 }

@@ -148,14 +148,9 @@ final class LivenessWatch {
     }
 
     static boolean isForGood(PlannedFault planned) {
-        FaultType type = planned.fault().type();
-        boolean instant = type == FaultType.RESTART
-                || type == FaultType.TIMEOUT
-                || type == FaultType.TRANSFER
-                || type == FaultType.MEMBERSHIP
-                || type == FaultType.REMOVAL
-                || !planned.fault().lasts();
-        return !instant && planned.forNanos() == SimTime.NEVER && planned.until() == null;
+        return planned.fault().lasts()
+                && planned.forNanos() == SimTime.NEVER
+                && planned.until() == null;
     }
 
     void faultChanged(long atNanos, int fault, boolean lasts) {

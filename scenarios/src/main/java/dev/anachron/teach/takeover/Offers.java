@@ -9,7 +9,6 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.RunSoFar;
 import dev.anachron.engine.RunSoFar.ActiveFault;
 import dev.anachron.engine.RunSoFar.Party;
-import dev.anachron.fault.Faults;
 import dev.anachron.fault.clock.ClockFault;
 import dev.anachron.history.Operation;
 import dev.anachron.load.yaml.Quantities;
@@ -138,31 +137,25 @@ public final class Offers {
     private void offerEnd(ActiveFault fault) {
         FaultReport report = fault.report();
         String path = "faults." + (report.planned() + 1);
-        if ((isCrash(report) && !isOnlyCrash(report))
+        if ((report.type().takesDown() && !isOnlyCrash(report))
                 || !(scenario.at(path) instanceof Tree.Mapping written)) {
             return;
         }
         Setup.PlannedFault planned = setup.faults().get(report.planned());
-        if (!planned.fault().lasts()
-                || Faults.ALL.stream()
-                        .noneMatch(kind -> kind.lasting() && written.find(kind.name()) != null)) {
+        if (!planned.fault().lasts()) {
             return;
         }
         long forNanos = atNanos - (planned.isTriggered() ? report.atNanos() : planned.atNanos());
         Tree.Mapping line = (planned.everyNanos() < forNanos ? written : written.without("every"))
                 .with(TREES.entry("for", Quantities.durationText(forNanos)));
-        if (isCrash(report)) {
+        if (report.type().takesDown()) {
             NodeId node = report.parties().getFirst();
             offers.add(new Offer(node.name(), 0, RESTART, "", node + ": " + RESTART, path, line));
             return;
         }
-        String verb = switch (report.type()) {
-            case PARTITION -> "Heal";
-            case HOLD, JAM -> "Release";
-            default -> "End";
-        };
+
         Envelope held = fault.held();
-        String label = verb + ": " + report.label();
+        String label = endingVerb(report.type()) + ": " + report.label();
         offers.add(new Offer("", held == null ? 0 : held.id(), label, "", label, path, line));
     }
 
@@ -170,13 +163,17 @@ public final class Offers {
     private boolean isOnlyCrash(FaultReport crash) {
         long crashes = soFar.faults().stream()
                 .map(ActiveFault::report)
-                .filter(fault -> isCrash(fault) && fault.parties().containsAll(crash.parties()))
+                .filter(fault ->
+                        fault.type().takesDown() && fault.parties().containsAll(crash.parties()))
                 .count();
         return crash.parties().size() == 1 && crashes == 1;
     }
 
-    private static boolean isCrash(FaultReport report) {
-        return report.type() == FaultType.CRASH || report.type() == FaultType.POWER_CUT;
+    private static String endingVerb(FaultType type) {
+        if (type == FaultType.PARTITION) {
+            return "Heal";
+        }
+        return type.effect() == FaultType.Effect.HOLDS ? "Release" : "End";
     }
 
     private void offerAtNode(Party node, boolean wallClocks) {

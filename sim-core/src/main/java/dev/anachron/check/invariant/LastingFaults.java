@@ -12,7 +12,6 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,8 +22,6 @@ import java.util.function.Predicate;
 
 /** Tells {@link Termination} whether faults that lasted to the end of the run excuse a missing decision. No protocol can decide across a cut link. */
 final class LastingFaults {
-    private static final Set<FaultType> HOLDING_BACK =
-            EnumSet.of(FaultType.HOLD, FaultType.JAM, FaultType.DELAY);
 
     private final List<NodeId> nodes;
     private final boolean partitioned;
@@ -44,11 +41,16 @@ final class LastingFaults {
             if (span.toNanos() >= trace.endNanos()
                     && trace.aftermath().hadEffect(span.began().fault())) {
                 partition |= fault.type() == FaultType.PARTITION;
-                drops |= partition || fault.type() == FaultType.LOSS;
-                if (fault.type() == FaultType.PAUSE) {
-                    paused.addAll(fault.parties());
-                } else if (HOLDING_BACK.contains(fault.type())) {
-                    disturbed.addAll(fault.parties());
+                switch (fault.type().effect()) {
+                    case DROPS -> drops = true;
+                    case DELAYS, HOLDS -> disturbed.addAll(fault.parties());
+                    case PAUSES -> {
+                        // The processes of a garbage collection run between its pauses.
+                        if (fault.type().course() != FaultType.Course.CONTINUOUS) {
+                            paused.addAll(fault.parties());
+                        }
+                    }
+                    case THROTTLES, CRASHES, CUTS_POWER, IMPAIRS_DISKS, STEERS, OTHER -> {}
                 }
             }
         }

@@ -85,8 +85,8 @@ public record DivergedFor() implements Measure {
         part.timeline().faults().stream()
                 .filter(fault -> fault.ended() == null)
                 .map(fault -> fault.began().description())
-                .filter(fault -> List.of(FaultType.HOLD, FaultType.JAM, FaultType.REMOVAL)
-                        .contains(fault.type()))
+                .filter(fault -> fault.type().effect() == FaultType.Effect.HOLDS
+                        || fault.type() == FaultType.REMOVAL)
                 .forEach(fault -> absent.addAll(fault.parties()));
         Set<List<NodeId>> cuts = new LinkedHashSet<>(part.trace().aftermath().cutLinks());
         List<List<NodeId>> groups = new ArrayList<>();

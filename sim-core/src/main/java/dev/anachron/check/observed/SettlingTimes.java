@@ -9,7 +9,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
-import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
@@ -36,18 +35,6 @@ final class SettlingTimes {
     /** The time that replicas get, as for {@code convergence}. */
     static final long OF_REPLICAS_NANOS = SimTime.SECOND;
 
-    /** The faults that keep a store from recovering for as long as they last. Other faults disturb it when they begin and end. */
-    private static final List<FaultType> LASTING = List.of(
-            FaultType.PARTITION,
-            FaultType.LOSS,
-            FaultType.DELAY,
-            FaultType.JAM,
-            FaultType.HOLD,
-            FaultType.CORRUPTION,
-            FaultType.BANDWIDTH,
-            FaultType.SLOWNESS,
-            FaultType.BYZANTINE);
-
     private static final Dossier.Question<SettlingTimes> QUESTION = SettlingTimes::new;
 
     private final Dossier run;
@@ -71,7 +58,7 @@ final class SettlingTimes {
         run.timeline().faults().stream()
                 .filter(fault -> run.trace().aftermath().hadEffect(fault.began().fault()))
                 .forEach(fault ->
-                        add(fault, LASTING.contains(fault.began().description().type()), times));
+                        add(fault, fault.began().description().type().preventsRecovery(), times));
         for (Span<ProcessChanged> stop : run.timeline().stops()) {
             NodeId node = stop.began().node();
             boolean crash = stop.began().change() == ProcessChanged.Change.CRASHED;

@@ -12,7 +12,6 @@ import dev.anachron.explain.ConsensusClaim.SameBallot;
 import dev.anachron.explain.evidence.Contents;
 import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
  * proposal in the trace, and then the promises that should have reported the first value.
  */
 public record ProposalSteps(NodeFacts facts) {
-    private static final List<FaultType> DISK_FAULTS = List.of(FaultType.DISK, FaultType.POWER_CUT);
 
     /**
      * The first message with a proposal.
@@ -199,8 +197,7 @@ public record ProposalSteps(NodeFacts facts) {
                 .filter(forgot -> !forgot.saved()
                         || facts.part().timeline().faults().stream()
                                 .anyMatch(fault -> fault.fromNanos() <= untilNanos
-                                        && DISK_FAULTS.contains(
-                                                fault.began().description().type())))
+                                        && fault.began().description().type().strikesDisks()))
                 .map(Claim.class::cast);
     }
 

@@ -261,7 +261,8 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         Stream<FaultType> stops = story.all(EventClaim.Processes.class)
                 .filter(processes -> processes.nodes().contains(node)
                         && processes.change() == ProcessChanged.Change.PAUSED)
-                .flatMap(processes -> Stream.of(FaultType.PAUSE, FaultType.GARBAGE_COLLECTION));
+                .flatMap(processes -> Stream.of(FaultType.values()))
+                .filter(type -> type.effect() == FaultType.Effect.PAUSES);
         Stream<FaultType> links = story.all(Path.Messages.class)
                 .filter(messages -> messages.to().contains(node))
                 .flatMap(messages -> Stream.ofNullable(messages.fault()))
@@ -275,13 +276,13 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     }
 
     private static String faultPhrase(FaultType fault, String cutFrom) {
-        return switch (fault) {
-            case PARTITION -> "was cut off" + cutFrom;
-            case PAUSE, GARBAGE_COLLECTION -> "had been paused";
-            case CRASH, POWER_CUT -> "had been down";
-            case LOSS -> "missed messages";
-            case DELAY, HOLD, JAM -> "got messages late";
-            default -> "";
+        return switch (fault.effect()) {
+            case DROPS ->
+                fault == FaultType.PARTITION ? "was cut off" + cutFrom : "missed messages";
+            case PAUSES -> "had been paused";
+            case CRASHES, CUTS_POWER -> "had been down";
+            case DELAYS, HOLDS -> "got messages late";
+            case THROTTLES, IMPAIRS_DISKS, STEERS, OTHER -> "";
         };
     }
 

@@ -61,7 +61,7 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
                             "false",
                             "Several traitors make the same message the same lie, and lie to"
                                     + " strangers only.")),
-            true,
+            FaultKind.Timing.RENEWABLE,
             arguments -> new Byzantine(
                     arguments.groups().get(0),
                     arguments.groups().get(1),

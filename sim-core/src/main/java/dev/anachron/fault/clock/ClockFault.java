@@ -63,7 +63,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                             "How the wall clock comes back when the fault ends: at once (the"
                                     + " default after `jump` and `strobe`), gradually, or not at"
                                     + " all (the default after `drift` and `frozen`).")),
-            true,
+            FaultKind.Timing.STEADY,
             arguments -> of(arguments.targets(), arguments.settings()));
 
     /** The kind of error. */

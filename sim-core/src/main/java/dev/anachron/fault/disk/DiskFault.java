@@ -65,7 +65,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
                             "undetected",
                             "false",
                             "No checksum finds what is rotten: it is just missing.")),
-            true,
+            FaultKind.Timing.STEADY,
             arguments -> new DiskFault(arguments.targets(), trouble(arguments.settings())));
 
     /** The kind of error. */

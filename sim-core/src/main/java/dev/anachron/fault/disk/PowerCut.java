@@ -18,7 +18,7 @@ public record PowerCut(List<String> targets) implements Fault {
                     + " ends.",
             FaultKind.Shape.TARGETS,
             List.of(),
-            true,
+            FaultKind.Timing.STEADY,
             arguments -> new PowerCut(arguments.targets()));
 
     @Override

@@ -18,6 +18,7 @@ public record Bandwidth(long bytesPerSecond, long queueBytes) implements LinkEff
             List.of(
                     Setting.bandwidth("rate", "1MB/s", "What each link carries."),
                     Setting.size("queue", "64KB", "How much may wait at each link.")),
+            FaultKind.Timing.STEADY,
             settings -> new Bandwidth(settings.size("rate"), settings.size("queue")));
 
     @Override

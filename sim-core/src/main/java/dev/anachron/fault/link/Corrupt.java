@@ -34,6 +34,7 @@ public record Corrupt(double share, boolean undetected) implements LinkEffect {
                             "Whether no checksum finds it, so that the message arrives with a"
                                     + " plausible lie in it; one without anything to lie about is"
                                     + " lost.")),
+            FaultKind.Timing.STEADY,
             settings -> new Corrupt(settings.share("share"), settings.flag("undetected")));
 
     @Override

@@ -21,6 +21,7 @@ public record Delay(Latency by) implements LinkEffect {
             "delay",
             "Makes messages take longer than their link takes.",
             List.of(Setting.latency("by", "50ms", "How much longer.")),
+            FaultKind.Timing.STEADY,
             settings -> new Delay(settings.latency("by")));
 
     @Override

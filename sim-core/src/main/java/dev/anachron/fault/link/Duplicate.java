@@ -24,6 +24,7 @@ public record Duplicate(double share, Latency by) implements LinkEffect {
             List.of(
                     Setting.share("share", "10%", "The probability that a message arrives twice."),
                     Setting.latency("by", "1ms", "How much later the second one arrives.")),
+            FaultKind.Timing.STEADY,
             settings -> new Duplicate(settings.share("share"), settings.latency("by")));
 
     @Override

@@ -9,6 +9,7 @@ import dev.anachron.network.Envelope;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.spi.Spelling;
 import dev.anachron.trace.FaultType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,21 +17,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds messages until the fault ends; then all continue at once.
  *
- * @param name {@code hold} or {@code jam}
+ * @param type {@code HOLD} or {@code JAM}
  * @param atMost the greatest number of held messages; the others pass
  */
-public record Hold(String name, long atMost) implements LinkEffect {
+public record Hold(FaultType type, long atMost) implements LinkEffect {
     public static final FaultKind JAM = LinkFault.kind(
             "jam",
             "Holds all messages; when it ends they flood the receivers.",
             List.of(),
-            settings -> new Hold("jam", Long.MAX_VALUE));
+            FaultKind.Timing.RENEWABLE,
+            settings -> new Hold(FaultType.JAM, Long.MAX_VALUE));
 
     public static final FaultKind KIND = LinkFault.kind(
             "hold",
             "Holds single messages until it ends.",
             List.of(Setting.number(
                     "at-most", "", "How many are held, the first ones; without it all.")),
+            FaultKind.Timing.RENEWABLE,
             Hold::of);
 
     private static Hold of(Settings settings) {
@@ -39,12 +42,12 @@ public record Hold(String name, long atMost) implements LinkEffect {
             throw new IllegalArgumentException(
                     "'at-most' is " + atMost + "; expected at least one message");
         }
-        return new Hold("hold", atMost);
+        return new Hold(FaultType.HOLD, atMost);
     }
 
     @Override
     public String text() {
-        return name + (atMost == Long.MAX_VALUE ? "" : " of at most " + atMost);
+        return Spelling.of(type) + (atMost == Long.MAX_VALUE ? "" : " of at most " + atMost);
     }
 
     @Override
@@ -65,11 +68,6 @@ public record Hold(String name, long atMost) implements LinkEffect {
     @Override
     public boolean stopsAll() {
         return atMost == Long.MAX_VALUE;
-    }
-
-    @Override
-    public FaultType type() {
-        return name.equals(JAM.name()) ? FaultType.JAM : FaultType.HOLD;
     }
 
     @Override

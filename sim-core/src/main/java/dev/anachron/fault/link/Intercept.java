@@ -36,7 +36,7 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
                             "nth",
                             "1",
                             "Which of the selected messages, in the order of sending.")),
-            true,
+            FaultKind.Timing.RENEWABLE,
             arguments -> new Intercept(
                     arguments.filter(),
                     arguments.settings().number("nth"),
@@ -45,7 +45,7 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
     /** What happens to the message. */
     public enum Then {
         LOSE(new Loss(1, 0)),
-        HOLD(new Hold("hold", Long.MAX_VALUE)),
+        HOLD(new Hold(FaultType.HOLD, Long.MAX_VALUE)),
         DUPLICATE(new Duplicate(1, Latency.constant(COPY_LATER_NANOS)));
 
         @SuppressWarnings("ImmutableEnumChecker") // all three are records of values

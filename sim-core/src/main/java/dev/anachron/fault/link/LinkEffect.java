@@ -10,12 +10,12 @@ import java.util.List;
 
 /** What a {@link LinkFault} does to the messages that it selects, such as losing or delaying them: its rule for the network, and its words. */
 public interface LinkEffect {
-    /** The category of the effect, for reports and stories. */
+    /** The type of a fault with this effect. */
     FaultType type();
 
     /** The failures that the effect causes. */
     default List<FailureMode> failureModes() {
-        return Fault.usualFailureModes(type());
+        return type().failureModes();
     }
 
     /** The notation of this effect in the trace: {@code loss of 10%}. */

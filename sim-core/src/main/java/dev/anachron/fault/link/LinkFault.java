@@ -24,13 +24,14 @@ public record LinkFault(Filter filter, LinkEffect effect) implements Fault {
             String name,
             String summary,
             List<Setting> settings,
+            FaultKind.Timing timing,
             Function<Settings, LinkEffect> effect) {
         return new FaultKind(
                 name,
                 summary,
                 FaultKind.Shape.LINKS,
                 settings,
-                true,
+                timing,
                 arguments -> new LinkFault(arguments.filter(), effect.apply(arguments.settings())));
     }
 

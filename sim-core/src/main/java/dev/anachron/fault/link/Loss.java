@@ -39,6 +39,7 @@ public record Loss(double share, double burst) implements LinkEffect {
                             "false",
                             "Whether it is a share of the connections: between two parties all messages"
                                     + " are lost, or none.")),
+            FaultKind.Timing.STEADY,
             Loss::effect);
 
     private static LinkEffect effect(Settings settings) {

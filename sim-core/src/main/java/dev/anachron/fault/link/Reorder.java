@@ -26,6 +26,7 @@ public record Reorder(double share, Settings.Range by) implements LinkEffect {
             List.of(
                     Setting.share("share", "10%", "The probability that a message is held back."),
                     Setting.range("by", "0ms..20ms", "For how long.")),
+            FaultKind.Timing.STEADY,
             settings -> new Reorder(settings.share("share"), settings.range("by")));
 
     public Reorder {

@@ -18,10 +18,15 @@ import java.util.List;
  * @param share the probability for each message
  */
 public record Replay(double share) implements LinkEffect {
+    /** The copies come late and out of order, unlike those of a plain duplication. */
+    public static final List<FailureMode> FAILURE_MODES =
+            List.of(FailureMode.DELAY, FailureMode.DUPLICATION, FailureMode.REORDERING);
+
     public static final FaultKind KIND = LinkFault.kind(
             "replay",
             "Lets messages pass, and delivers them again when it ends.",
             List.of(Setting.share("share", "100%", "The probability that a message returns.")),
+            FaultKind.Timing.RENEWABLE,
             settings -> new Replay(settings.share("share")));
 
     @Override
@@ -50,7 +55,7 @@ public record Replay(double share) implements LinkEffect {
 
     @Override
     public List<FailureMode> failureModes() {
-        return List.of(FailureMode.DELAY, FailureMode.DUPLICATION, FailureMode.REORDERING);
+        return FAILURE_MODES;
     }
 
     /** Copies are not copied again, so that several such faults do not multiply. */

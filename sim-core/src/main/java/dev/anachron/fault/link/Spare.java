@@ -25,6 +25,7 @@ public record Spare(long withinNanos) implements LinkEffect {
                     "within",
                     "",
                     "How long they take at most; without it as long as their link takes.")),
+            FaultKind.Timing.RENEWABLE,
             settings -> new Spare(settings.duration("within", SimTime.NEVER)));
 
     @Override

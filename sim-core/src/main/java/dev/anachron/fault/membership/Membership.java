@@ -19,7 +19,7 @@ public record Membership(List<String> add, List<String> remove) implements Fault
             "Tells the leader of the moment to add servers to the cluster or to remove some. With `joint`, a list is one change.",
             FaultKind.Shape.ADD_OR_REMOVE,
             List.of(),
-            false,
+            FaultKind.Timing.INSTANT,
             arguments ->
                     new Membership(arguments.groups().get(0), arguments.groups().get(1)));
 

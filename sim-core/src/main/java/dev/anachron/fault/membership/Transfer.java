@@ -18,7 +18,7 @@ public record Transfer(List<String> targets) implements Fault {
             "Tells the leader of the moment to let another node lead, the first one named.",
             FaultKind.Shape.TARGETS,
             List.of(),
-            false,
+            FaultKind.Timing.INSTANT,
             arguments -> new Transfer(arguments.targets()));
 
     @Override

@@ -24,7 +24,7 @@ public record Partition(List<List<String>> groups, boolean oneWay) implements Fa
             "Cuts links between groups of parties, in both directions or in one, or single links.",
             FaultKind.Shape.GROUPS,
             List.of(),
-            true,
+            FaultKind.Timing.STEADY,
             Partition::of);
 
     private static Fault of(FaultKind.Arguments arguments) {

@@ -19,7 +19,7 @@ public record Crash(List<String> targets) implements Fault {
                     + " acknowledged writes, cut the node off with a partition before the crash.",
             FaultKind.Shape.TARGETS,
             List.of(),
-            true,
+            FaultKind.Timing.STEADY,
             arguments -> new Crash(arguments.targets()));
 
     @Override

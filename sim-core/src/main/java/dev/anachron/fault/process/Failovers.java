@@ -52,7 +52,7 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
                             "500ms",
                             "How often it looks whether another leads, and how long all goes well"
                                     + " from then to the next round.")),
-            true,
+            FaultKind.Timing.RENEWABLE,
             arguments -> new Failovers(
                     arguments.targets(),
                     (int) arguments.settings().number("behind"),

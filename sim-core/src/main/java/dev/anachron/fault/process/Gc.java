@@ -48,7 +48,7 @@ public record Gc(
                             "false",
                             "Whether each pause resolves the targets again, so that `on: leader` strikes whichever node then leads."),
                     Pause.TIMERS_FIRST),
-            true,
+            FaultKind.Timing.STEADY,
             arguments -> new Gc(
                     arguments.targets(),
                     arguments.settings().latency("every"),

@@ -36,7 +36,7 @@ public record Pause(List<String> targets, boolean withinHandler, boolean timersF
                             "Strikes when the next handler has decided, before what it decided takes"
                                     + " effect."),
                     TIMERS_FIRST),
-            true,
+            FaultKind.Timing.STEADY,
             arguments -> new Pause(
                     arguments.targets(),
                     arguments.settings().has("within"),

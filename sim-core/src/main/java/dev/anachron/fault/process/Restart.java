@@ -18,7 +18,7 @@ public record Restart(List<String> targets) implements Fault {
                     + " from their disks.",
             FaultKind.Shape.TARGETS,
             List.of(),
-            false,
+            FaultKind.Timing.INSTANT,
             arguments -> new Restart(arguments.targets()));
 
     @Override

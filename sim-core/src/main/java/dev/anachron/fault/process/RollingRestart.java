@@ -28,7 +28,7 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
             List.of(
                     Setting.duration("down", "500ms", "How long each is down."),
                     Setting.duration("every", "2s", "How long from one stop to the next.")),
-            true,
+            FaultKind.Timing.RENEWABLE,
             arguments -> new RollingRestart(
                     arguments.targets(),
                     arguments.settings().duration("down"),

@@ -19,7 +19,7 @@ public record Slow(List<String> targets, double times) implements Fault {
             "Makes handlers and their disk writes take longer.",
             FaultKind.Shape.ON_TARGETS,
             List.of(Setting.decimal("times", "10", "How many times as long they take.")),
-            true,
+            FaultKind.Timing.STEADY,
             arguments -> new Slow(arguments.targets(), arguments.settings().decimal("times")));
 
     public Slow {

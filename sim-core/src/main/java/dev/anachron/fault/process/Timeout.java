@@ -26,7 +26,7 @@ public record Timeout(List<String> targets, String timer) implements Fault {
                     "timer",
                     "Which one, by the first word that a transcript says of it, for example"
                             + " `Heartbeat`.")),
-            false,
+            FaultKind.Timing.INSTANT,
             arguments -> new Timeout(
                     arguments.targets(),
                     arguments.settings().has("timer") ? arguments.settings().word("timer") : ""));

@@ -40,7 +40,7 @@ public record Upgrade(
                             "0ms",
                             "After this time the upgraded nodes return to their old version, in the same order;"
                                     + " with 0ms they do not.")),
-            true,
+            FaultKind.Timing.RENEWABLE,
             arguments -> new Upgrade(
                     arguments.targets(),
                     arguments.settings().has(VERSION)

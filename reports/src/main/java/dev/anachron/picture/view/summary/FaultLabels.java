@@ -5,7 +5,6 @@ import dev.anachron.player.Film;
 import dev.anachron.player.NodeStates;
 import dev.anachron.report.Grouping;
 import dev.anachron.spi.Spelling;
-import dev.anachron.trace.FaultType;
 
 import java.util.Collections;
 import java.util.List;
@@ -85,10 +84,7 @@ final class FaultLabels {
     String text(Film.Fault fault) {
         long length = fault.untilNanos() - fault.atNanos();
         return name(fault)
-                + (length == 0
-                                || fault.type() == FaultType.DELAY
-                                || fault.type() == FaultType.CLOCK
-                                || fault.type() == FaultType.GARBAGE_COLLECTION
+                + (length == 0 || fault.type().hasTimeInLabel()
                         ? ""
                         : " for " + SimTime.length(length));
     }
