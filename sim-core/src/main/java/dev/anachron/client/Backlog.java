@@ -51,13 +51,13 @@ final class Backlog {
     }
 
     private void put(long place, PendingOperation request) {
-        request.place = place;
+        request.queuedAt(place);
         waiting.put(place, request);
     }
 
     /** Returns whether the request was waiting. */
     boolean remove(PendingOperation request) {
-        return waiting.remove(request.place, request);
+        return waiting.remove(request.placeInBacklog(), request);
     }
 
     boolean isEmpty() {

@@ -7,6 +7,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.client.ClientSettings.Pace;
 import dev.anachron.client.ClientTimer.ScriptStep;
+import dev.anachron.client.PendingOperation.Origin;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Outbox;
@@ -87,10 +88,12 @@ final class OperationSource {
                 && ended.request.command() instanceof LogRequest.Poll poll) {
             LogRequest.Poll rest = poll.after(done.value());
             if (!rest.equals(poll)) { // a poll may return only a part of a log
-                script.addFirst(new ScriptStep(0, rest, null, ended.asked));
+                script.addFirst(new ScriptStep(0, rest, null, ended.asked.latest()));
             }
         }
-        takeStep(ended.ofWorkload ? stepAfter(ended, outcome, done) : ClientStep.REST, out);
+        takeStep(
+                ended.origin == Origin.WORKLOAD ? stepAfter(ended, outcome, done) : ClientStep.REST,
+                out);
     }
 
     private boolean isIdle() {
@@ -152,7 +155,7 @@ final class OperationSource {
     }
 
     private void invokeForWorkload(Command command, Outbox out) {
-        client.invoke(command, settings.levels().of(command), true, null, out);
+        client.invoke(command, settings.levels().of(command), Origin.WORKLOAD, null, out);
     }
 
     /** A workload may react to an answer, for example with a write after it has got a lock. */
@@ -204,7 +207,7 @@ final class OperationSource {
         client.invoke(
                 command,
                 level != null ? level : settings.levels().of(command),
-                false,
+                step.asks() == null ? Origin.SCRIPT : Origin.PINNED_SCRIPT,
                 step.asks(),
                 out);
     }

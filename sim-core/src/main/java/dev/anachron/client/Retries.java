@@ -65,20 +65,18 @@ final class Retries {
 
     void onSent(PendingOperation current, NodeId node, long attempt) {
         Insistence insistence = settings.insistence();
-        current.unrepeatable =
-                insistence.patient() || !(current.isRead() || insistence.repeatsChanges());
-        current.overdue = false;
-        current.latestAttempt = attempt;
+        boolean repeatable =
+                !insistence.patient() && (current.isRead() || insistence.repeatsChanges());
+        current.sent(attempt, repeatable);
         if (sparesSilentNodes) {
-            current.turnedAway = false;
-            current.copies.sent(node, attempt, context.tcp().mark());
+            current.copySent(node, context.tcp().mark());
         }
     }
 
     /** Whether the node may be sent the request, since it does not surely have it. */
     boolean maySend(PendingOperation current, NodeId node) {
         Copy copy = current.copies.at(node);
-        return !current.unrepeatable && (copy == null || isInDoubt(current, copy));
+        return current.isRepeatable() && (copy == null || isInDoubt(current, copy));
     }
 
     /** Whether a copy may be lost. A copy at a router always may, since the router passes a second one to another node or ignores it. */
@@ -91,8 +89,8 @@ final class Retries {
 
     /** The nodes to ask now that the retry timer has fired. If there are none, this sets the timer again where needed. */
     List<NodeId> afterTimeout(PendingOperation current, Outbox out) {
-        if (current.unrepeatable) {
-            current.overdue = true;
+        if (!current.isRepeatable()) {
+            current.retrySkipped();
             leaveBacklog(current);
             chooser.leaveSilentNode(current);
             return List.of();
@@ -101,8 +99,11 @@ final class Retries {
             leaveBacklog(current);
             return nextNodes(current, null);
         }
-        Backlog backlog = current.backlog != null ? current.backlog : backlogOf(current);
-        current.backlog = backlog;
+        Backlog backlog = current.backlog();
+        if (backlog == null) {
+            backlog = backlogOf(current);
+            current.joined(backlog);
+        }
         Found found = backlog.found;
         if (found != null && shouldMoveTo(current, found)) {
             return nextNodes(current, found.node());
@@ -114,7 +115,8 @@ final class Retries {
     private boolean needsTurn(PendingOperation current) {
         return !current.copies.isEmpty()
                 || (sparesSilentNodes
-                        && (current.turnedAway || current.attempts.count() >= ATTEMPTS_WITHOUT_TURN)
+                        && (current.wasTurnedAway()
+                                || current.attempts.count() >= ATTEMPTS_WITHOUT_TURN)
                         && !(current.request.command() instanceof Command.Transaction));
     }
 
@@ -168,7 +170,7 @@ final class Retries {
         }
         Copy copyAtNode = current.copies.at(found.node());
         if (current.replies != null) {
-            return copyAtNode == null && !drains(current.backlog);
+            return copyAtNode == null && !drains(current.backlog());
         }
         if (copyAtNode != null) { // a later request has overtaken this one
             return attempts.sentNanos(copyAtNode.attempt()) < found.sentNanos()
@@ -195,8 +197,9 @@ final class Retries {
     }
 
     void onServed(PendingOperation current, NodeId from, Response.Done done) {
-        if (current.backlog != null && done.attempt() == 1) {
-            current.backlog.servedNanos = nowNanos();
+        Backlog joined = current.backlog();
+        if (joined != null && done.attempt() == 1) {
+            joined.servedNanos = nowNanos();
         }
         if (pool == null || !sparesSilentNodes || done.attempt() == 1) {
             return;
@@ -215,7 +218,8 @@ final class Retries {
 
     /** A waiting request whose last copy is gone is repeated in its own rhythm, so that a crash does not wake all at once. */
     void onCopyGone(PendingOperation current) {
-        if (!needsTurn(current) && current.backlog != null && current.backlog.remove(current)) {
+        Backlog backlog = current.backlog();
+        if (!needsTurn(current) && backlog != null && backlog.remove(current)) {
             long sentNanos = current.attempts.sentNanos(current.attempts.count());
             wake(current, Math.floorMod(sentNanos - nowNanos(), settings.retryNanos()));
         }
@@ -223,21 +227,22 @@ final class Retries {
 
     /** A change that was rejected only after its retry was due needs a new timer. */
     void afterRejection(PendingOperation current, Outbox out) {
-        if (current.overdue && !current.unrepeatable) {
-            current.overdue = false;
+        if (current.isOwedRetry()) {
+            current.retryRescheduled();
             out.setTimer(ClientTimer.RETRY_DUE, settings.retryNanos());
         }
     }
 
     /** The request follows a redirect, so it has a retry timer again. */
     void stopWaiting(PendingOperation current) {
-        if (current.backlog != null) {
-            current.backlog.remove(current);
+        Backlog backlog = current.backlog();
+        if (backlog != null) {
+            backlog.remove(current);
         }
     }
 
     void leaveBacklog(PendingOperation current) {
-        Backlog backlog = current.backlog;
+        Backlog backlog = current.backlog();
         if (backlog != null && !backlog.remove(current) && current.equals(backlog.searcher)) {
             passTurn(backlog);
         }

@@ -7,7 +7,8 @@
  * <li>{@code Client}: one operation, from {@code invoke} to {@code finish}. Its state is a {@code PendingOperation}.
  * <li>{@code ClientTimer}: the timers for the next operation, a retry and giving up.
  * <li>{@code OperationSource}: which operation comes next, from a workload or a script.
- * <li>{@code NodeChooser}: which node gets each attempt. {@code NodeHealth} remembers the nodes that were silent.
+ * <li>{@code NodeChooser}: which node gets each attempt. {@code AskedNodes} are those that one
+ *     request has tried, and {@code NodeHealth} remembers the nodes that were silent.
  * <li>{@code Retries}: whether a request is sent again. {@code Copies} are the nodes that still have it.
  * <li>{@code ClientMemory} and {@code Session}: the versions that a client has seen, for its {@code Guarantee}.
  * </ol>
