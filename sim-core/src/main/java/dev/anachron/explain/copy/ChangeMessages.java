@@ -5,7 +5,6 @@ import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Change;
 import dev.anachron.explain.Path;
-import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.builder.MessageEnds;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Copies;
@@ -32,11 +31,12 @@ import java.util.stream.Stream;
  * Explains why a change did not reach some nodes. It finds the messages in the trace that carried
  * the change, and adds to the story what became of them: lost, late, refused or ignored.
  *
- * @param decided whether the story already says why nodes preferred another version
- * @param ignoredToo whether to tell of messages that arrived and changed nothing
+ * @param cause the cause of the loss that earlier steps have told
+ * @param ignoredToo whether to tell of messages that arrived and changed nothing, as long as the
+ *     cause is unknown
  */
 record ChangeMessages(
-        StoryBuilder story, Change change, Copies copies, boolean decided, boolean ignoredToo) {
+        StoryBuilder story, Change change, Copies copies, LossCause cause, boolean ignoredToo) {
 
     private static final int ENDS_AT_MOST = 2;
 
@@ -50,13 +50,14 @@ record ChangeMessages(
         Reasons refusals = new Reasons();
         Set<NodeId> addressed = new TreeSet<>();
         boolean hasLog = !(copies.presence() instanceof VersionPresence);
-        boolean outnumbered = story.steps().has(ReplicationClaim.Outnumbered.class);
+        // A known cause already says why the nodes preferred another version.
+        boolean decided = cause.isKnown() && !hasLog;
         // Once a link has carried a log entry, any later message of that type could resend it.
         Set<List<Object>> logLinks = new LinkedHashSet<>();
         Set<Integer> storingInputs = copies.gains.values().stream()
                 .filter(gain -> copies.got(gain.node()))
                 .map(Noted::cause)
-                .filter(cause -> cause != TraceEvent.NO_INPUT)
+                .filter(input -> input != TraceEvent.NO_INPUT)
                 .collect(Collectors.toCollection(TreeSet::new));
 
         Map<Integer, Reason> reasons = new TreeMap<>();
@@ -76,6 +77,7 @@ record ChangeMessages(
                     refusals.add(reason, handled.message().type());
                 } else if (!hasLog
                         && ignoredToo
+                        && !cause.isKnown()
                         && !copies.gains.containsKey(handled.to())
                         && namesChange(handled)) {
                     carriers.count(handled, Path.End.IGNORED, TraceEvent.NO_FAULT, event.atNanos());
@@ -91,7 +93,7 @@ record ChangeMessages(
                 boolean carries = storingInputs.contains(sent.cause())
                         || namesChange(sent)
                         || logLinks.contains(link)
-                        || (toLacking && !outnumbered && namesLater(sent));
+                        || (toLacking && !cause.isOtherWrite() && namesLater(sent));
                 if (carries && (toLacking || (!hasLog && !copies.gains.containsKey(sent.to())))) {
                     follow(sent, addressed, carriers);
                 }

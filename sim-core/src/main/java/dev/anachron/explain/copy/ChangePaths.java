@@ -15,7 +15,6 @@ import dev.anachron.explain.builder.FactStory;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.consensus.VoteSteps;
 import dev.anachron.explain.evidence.Copies;
-import dev.anachron.explain.evidence.EntryPresence;
 import dev.anachron.explain.evidence.VersionPresence;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
@@ -38,8 +37,14 @@ import java.util.function.Predicate;
  * Adds the life of one change (a write, addition or deletion) to a story: who made it, which nodes
  * had it, why it did not reach the others, and how nodes lost it. Each {@code tell} method adds one
  * such part; the stories of lost writes and stale reads choose among them.
+ *
+ * <p>A part that can explain the loss returns a {@link LossCause}. A part that depends on what is
+ * already explained takes one.
  */
 final class ChangePaths {
+    /** The nodes that lacked the change, and the cause of its loss as far as it is told. */
+    record Absence(List<NodeId> nodes, LossCause cause) {}
+
     private static final int LOSSES_AT_MOST = 5;
 
     private final StoryBuilder story;
@@ -51,9 +56,6 @@ final class ChangePaths {
 
     /** The copies of the change up to {@code untilNanos}. */
     final Copies copies;
-
-    /** Whether the story already says how the change was lost. */
-    private boolean explained;
 
     ChangePaths(StoryBuilder story, Change change, long untilNanos) {
         this(story, change, untilNanos, write -> true);
@@ -97,12 +99,12 @@ final class ChangePaths {
     }
 
     /** Tells by which rule a node acknowledged the change, unless the change lost against another write. */
-    void tellRuleOfWriter() {
+    void tellRuleOfWriter(LossCause cause) {
         Operation operation = change.operation();
         if (operation != null && operation.returnedNanos() <= untilNanos) {
             NodeRules rules = new NodeRules(story);
             rules.tellLoweredGuarantee(operation);
-            if ((!explained
+            if ((!cause.isKnown()
                             || copies.losses.values().stream()
                                     .anyMatch(ReplicationClaim.Gone.class::isInstance))
                     && !isForgottenDespiteCopies(operation)) {
@@ -121,20 +123,18 @@ final class ChangePaths {
                         .anyMatch(node -> !node.equals(operation.servedBy()) && copies.got(node));
     }
 
-    boolean isExplained() {
-        return explained;
-    }
-
-    /** Tells which nodes had the change at a moment; returns those that did not. */
-    List<NodeId> tellHolders(long atNanos) {
+    /**
+     * Tells which nodes had the change at a moment, or which version they had instead. Returns the
+     * other nodes, with the cause that this part has found or else the given one.
+     */
+    Absence tellHolders(long atNanos, LossCause cause) {
         Copies copiesThen = new Copies(
                 change, story.part, Math.min(atNanos, story.trace().events().endNanos()));
         List<NodeId> holders = copiesThen.holders();
         List<NodeId> lacking =
                 Lists.filter(story.part.shard().nodes(), node -> !holders.contains(node));
         if (copiesThen.presence() instanceof VersionPresence versions) {
-            tellVersions(copiesThen, versions, atNanos);
-            return lacking;
+            return new Absence(lacking, tellVersions(copiesThen, versions, atNanos, cause));
         }
         // A node with an empty log only watches, unless the change is the first entry.
         List<NodeId> without = copiesThen.states.values().stream()
@@ -145,54 +145,72 @@ final class ChangePaths {
         if (!holders.isEmpty()) {
             story.add(new ReplicationClaim.Holders(atNanos, change, holders, without));
         }
-        return without.isEmpty() ? lacking : without;
+        return new Absence(without.isEmpty() ? lacking : without, cause);
     }
 
-    private void tellVersions(Copies copiesThen, VersionPresence versions, long atNanos) {
+    private LossCause tellVersions(
+            Copies copiesThen, VersionPresence versions, long atNanos, LossCause cause) {
         Noted made = versions.made();
-        QuorumSets quorums = new QuorumSets(story, change);
-        if (new VersionConflicts(story, change).tellKept(copiesThen, versions, atNanos)) {
-            explained = true;
-        } else if (made != null && !(untilNanos == SimTime.NEVER && tellEarlierWinner())) {
-            if (!quorums.tellConfirmed(made, atNanos)
-                    && copiesThen.keepers().equals(copiesThen.holders())
-                    && !(explained && copiesThen.holders().isEmpty())) {
-                story.add(new ReplicationClaim.Holders(
-                        atNanos, change, copiesThen.holders(), List.of()));
-            }
-            if (copies.gains.isEmpty()) {
-                quorums.tellDiscardedHints(made, untilNanos);
-            }
+        if (made == null) {
+            return cause;
         }
+        LossCause winner =
+                new VersionConflicts(story, change).tellKept(copiesThen, versions, atNanos);
+        if (!winner.isKnown() && !cause.isKnown() && untilNanos == SimTime.NEVER) {
+            winner = tellEarlierWinner();
+        }
+        if (winner.isKnown()) {
+            return winner;
+        }
+        QuorumSets quorums = new QuorumSets(story, change);
+        if (!quorums.tellConfirmed(made, atNanos)
+                && copiesThen.keepers().equals(copiesThen.holders())
+                && !(cause.isKnown() && copiesThen.holders().isEmpty())) {
+            story.add(
+                    new ReplicationClaim.Holders(atNanos, change, copiesThen.holders(), List.of()));
+        }
+        if (copies.gains.isEmpty()) {
+            quorums.tellDiscardedHints(made, untilNanos);
+        }
+        return cause;
     }
 
-    /** Tells of an earlier write with a greater number, unless the loss is explained; returns whether it did. */
-    boolean tellEarlierWinner() {
-        boolean found =
-                !explained && new VersionConflicts(story, change).tellEarlierWinner(survived);
-        explained |= found;
-        return found;
+    /** Tells of an earlier write with a greater number, if there is one. */
+    LossCause tellEarlierWinner() {
+        return new VersionConflicts(story, change).tellEarlierWinner(survived);
     }
 
-    /** Tells how nodes that record no versions lost the change; returns whether it did. A loss is certain only at the change's server, or for a lost write. */
-    private boolean tellUnnoted(Operation operation, Predicate<NodeId> concerned) {
+    /**
+     * Tells how nodes that record no versions lost the change. A loss is certain only at the
+     * change's server, or for a lost write.
+     */
+    private LossCause tellUnnoted(Operation operation, Predicate<NodeId> concerned) {
         UnnotedLosses losses = new UnnotedLosses(story);
         NodeId server = operation.servedBy();
         if (server == null || !losses.nodesNoteNothing()) {
-            return false;
+            return LossCause.UNKNOWN;
         }
-        boolean dropped = concerned.test(server) || Losses.writes(story.part).contains(operation);
-        return (dropped && losses.tellUnsaved(operation, untilNanos))
+        boolean certain = concerned.test(server) || Losses.writes(story.part).contains(operation);
+        if ((certain && losses.tellUnsaved(operation, untilNanos))
                 || losses.tellMerge(
                         operation.command().key(),
                         operation.invokedNanos(),
                         untilNanos,
-                        reason -> concerned.test(reason.node()))
-                || (dropped && (tellEarlierWinner() || losses.tellForgottenBefore(operation)));
+                        reason -> concerned.test(reason.node()))) {
+            return LossCause.DROPPED;
+        }
+        if (!certain) {
+            return LossCause.UNKNOWN;
+        }
+        LossCause winner = tellEarlierWinner();
+        if (winner.isKnown()) {
+            return winner;
+        }
+        return losses.tellForgottenBefore(operation) ? LossCause.DROPPED : LossCause.UNKNOWN;
     }
 
-    /** Tells how some nodes lost the change; returns whether any did. */
-    boolean tellLosses(Predicate<NodeId> concerned) {
+    /** Tells how the concerned nodes lost the change, if any did. */
+    LossCause tellLosses(Predicate<NodeId> concerned) {
         Map<List<Object>, ReplicationClaim> lossGroups = new LinkedHashMap<>();
         copies.losses.forEach((event, loss) -> {
             if (concerned.test(new NodeId(event.place()))
@@ -215,13 +233,13 @@ final class ChangePaths {
         }
         losses.first(ReplicationClaim.Replaced.class)
                 .ifPresent(new VersionConflicts(story, change)::tellStamps);
+        if (!lossGroups.isEmpty()) {
+            return LossCause.DROPPED;
+        }
         Operation operation = change.operation();
-        boolean anyLoss = !lossGroups.isEmpty()
-                || (operation != null
-                        && copies.gains.isEmpty()
-                        && tellUnnoted(operation, concerned));
-        explained |= anyLoss;
-        return anyLoss;
+        return operation != null && copies.gains.isEmpty()
+                ? tellUnnoted(operation, concerned)
+                : LossCause.UNKNOWN;
     }
 
     /** The key by which losses are grouped: losses of one kind within a millisecond are told together. */
@@ -318,20 +336,22 @@ final class ChangePaths {
         }
     }
 
-    /** Tells what became of the messages with the change for the {@code lacking} nodes; with {@code ignoredToo} also of those that had no effect. */
-    void tellMessages(List<NodeId> lacking, long neededNanos, boolean ignoredToo) {
+    /**
+     * Tells what became of the messages with the change for the nodes that lacked it.
+     *
+     * @param ignoredToo whether to tell of messages that had no effect, if the cause is unknown
+     */
+    void tellMessages(Absence absence, long neededNanos, boolean ignoredToo) {
         Operation operation = change.operation();
         // A coordinator without a copy sends it before any replica has it.
         Noted made = copies.presence().made();
         long sinceNanos = Math.min(
                 made == null ? SimTime.NEVER : made.atNanos(),
-                madeNanos(operation == null || explained ? neededNanos : operation.invokedNanos()));
-        new ChangeMessages(
-                        story,
-                        change,
-                        copies,
-                        explained && !(copies.presence() instanceof EntryPresence),
-                        ignoredToo && !explained)
-                .tell(lacking, sinceNanos, neededNanos);
+                madeNanos(
+                        operation == null || absence.cause().isKnown()
+                                ? neededNanos
+                                : operation.invokedNanos()));
+        new ChangeMessages(story, change, copies, absence.cause(), ignoredToo)
+                .tell(absence.nodes(), sinceNanos, neededNanos);
     }
 }

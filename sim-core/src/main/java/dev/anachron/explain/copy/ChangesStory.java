@@ -10,6 +10,7 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.copy.ChangePaths.Absence;
 import dev.anachron.explain.evidence.Copies;
 import dev.anachron.explain.evidence.VersionPresence;
 import dev.anachron.history.Operation;
@@ -70,9 +71,9 @@ public final class ChangesStory {
         new ChangePaths(story, Change.of(change), change.returnedNanos()).tellMade();
         story.add(new ReplicationClaim.Lacked(made.atNanos(), lacked, made.node()));
         ChangePaths paths = new ChangePaths(story, lacked, made.atNanos());
-        paths.tellLosses(made.node()::equals);
-        paths.tellHints(List.of(made.node()), made.atNanos());
-        paths.tellMessages(List.of(made.node()), made.atNanos(), /* ignoredToo= */ false);
+        Absence absence = new Absence(List.of(made.node()), paths.tellLosses(made.node()::equals));
+        paths.tellHints(absence.nodes(), made.atNanos());
+        paths.tellMessages(absence, made.atNanos(), /* ignoredToo= */ false);
     }
 
     /** Whether the trace shows that a node of a leaderless store made a change while it lacked another, which existed already. */

@@ -1,6 +1,5 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Change;
 import dev.anachron.explain.Claim;
@@ -9,6 +8,7 @@ import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.Stamp;
 import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.copy.ChangePaths.Absence;
 import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
@@ -41,9 +41,9 @@ public final class LateWriteStory {
         } else if (made != null) {
             paths.tellMade();
             if (paths.madeNanos(SimTime.NEVER) <= missed.invokedNanos()) {
-                List<NodeId> lacking = paths.tellHolders(missed.invokedNanos());
-                paths.tellHints(lacking, missed.invokedNanos());
-                paths.tellMessages(lacking, missed.invokedNanos(), /* ignoredToo= */ false);
+                Absence absence = paths.tellHolders(missed.invokedNanos(), LossCause.UNKNOWN);
+                paths.tellHints(absence.nodes(), missed.invokedNanos());
+                paths.tellMessages(absence, missed.invokedNanos(), /* ignoredToo= */ false);
                 Stream.of(missed, found)
                         .forEach(read -> new QuorumSets(story, change)
                                 .tellHeard(read, Exchange.of(read, story.trace())));

@@ -17,6 +17,7 @@ import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.builder.StoryBuilder;
+import dev.anachron.explain.copy.ChangePaths.Absence;
 import dev.anachron.explain.evidence.Copies;
 import dev.anachron.explain.evidence.EntryPresence;
 import dev.anachron.explain.evidence.Exchange;
@@ -206,13 +207,14 @@ public final class ReadStory {
                 write -> write.version().equals(answer.version()));
         Copies copies = paths.copies;
         paths.tellMade();
-        List<NodeId> lacking = copies.presence() instanceof VersionPresence versions
+        Absence absence = copies.presence() instanceof VersionPresence versions
                 ? tellWhyReplicasLacked(change, paths, versions)
-                : tellWhyLogLacked(change, paths);
+                : new Absence(List.of(server), tellWhyLogLacked(change, paths));
         // If the lacking nodes all had the change once, any node could have sent it back.
-        List<NodeId> concerned = lacking.stream().allMatch(copies::got) && !copies.losses.isEmpty()
-                ? story.part.shard().nodes()
-                : lacking;
+        List<NodeId> concerned =
+                absence.nodes().stream().allMatch(copies::got) && !copies.losses.isEmpty()
+                        ? story.part.shard().nodes()
+                        : absence.nodes();
         List<NodeId> unreached = Lists.filter(concerned, node -> !copies.gains.containsKey(node));
         boolean unrepaired = before != null && tellUnrepaired(before, change, copies, unreached);
         // After a missing read repair, hints matter only if one counted for the write's quorum.
@@ -222,7 +224,10 @@ public final class ReadStory {
                         .anyMatch(write -> !write.hints().isEmpty())) {
             paths.tellHints(unreached, answeredNanos);
         }
-        paths.tellMessages(unreached, answeredNanos, exchange.heard().isEmpty());
+        paths.tellMessages(
+                new Absence(unreached, absence.cause()),
+                answeredNanos,
+                exchange.heard().isEmpty());
         return paths.madeNanos(answer.invokedNanos());
     }
 
@@ -274,40 +279,40 @@ public final class ReadStory {
                                 && made.atNanos() > answer.invokedNanos());
     }
 
-    /** Tells why a node with a log answered without an entry; returns that node. */
-    private List<NodeId> tellWhyLogLacked(Change change, ChangePaths paths) {
+    /** Tells why a node with a log answered without an entry. */
+    private LossCause tellWhyLogLacked(Change change, ChangePaths paths) {
         long answeredNanos = exchange.answeredNanos();
         ReplicaState state = paths.copies.states.get(server);
+        Operation write = change.operation();
         UnnotedLosses unnoted = new UnnotedLosses(story);
         if (story.facts.hasNoted(Fact.Role.class)) {
             rules.tellClockOfRead(server, exchange);
             rules.servingRule(answer).ifPresent(rules::tell);
         }
         if (FormerLeader.tell(server, answeredNanos, story)) {
-            return List.of(server);
+            return LossCause.UNKNOWN;
+        } else if (write != null
+                && unnoted.nodesNoteNothing()
+                && unnoted.tellUnreached(write, answer)) {
+            rules.servingRule(answer).ifPresent(rules::tell);
+            unnoted.tellUnsaved(write, answeredNanos);
+            return LossCause.UNKNOWN;
         } else if (state == null || unnoted.nodesNoteNothing()) {
-            Operation write = change.operation();
-            if (write != null
-                    && unnoted.nodesNoteNothing()
-                    && unnoted.tellUnreached(write, answer)) {
-                rules.servingRule(answer).ifPresent(rules::tell);
-                unnoted.tellUnsaved(write, answeredNanos);
-            } else {
-                paths.tellLosses(server::equals);
-            }
-            return List.of(server);
+            return paths.tellLosses(server::equals);
         }
-        ReplicationClaim.ElectedWithout usurper = paths.copies.usurper;
-        if (usurper != null
+        if (paths.copies.usurper != null
                 && state.applied().epoch() > change.version().epoch()
                 && !paths.copies.holders().contains(server)) {
             paths.tellUsurper();
-            paths.tellLosses(node -> true);
-            Stream.ofNullable(change.operation()).forEach(write -> {
-                paths.tellHolders(write.returnedNanos());
-                paths.tellRuleOfWriter();
-            });
-        } else if (!paths.tellLosses(server::equals)
+            LossCause cause = paths.tellLosses(node -> true);
+            if (write != null) {
+                cause = paths.tellHolders(write.returnedNanos(), cause).cause();
+                paths.tellRuleOfWriter(cause);
+            }
+            return cause;
+        }
+        LossCause cause = paths.tellLosses(server::equals);
+        if (!cause.isKnown()
                 && state.applied().position() < change.version().position()
                 && story.facts.hasNoted(Fact.Apply.class)) {
             RoleSpan role = story.timeline().role(server, answeredNanos);
@@ -322,11 +327,11 @@ public final class ReadStory {
                 ChangeMessages.tellNewsOfCommit(committed, server, answeredNanos, story);
             }
         }
-        return List.of(server);
+        return cause;
     }
 
     /** Tells which replicas lacked a version when they were asked, and returns them. */
-    private List<NodeId> tellWhyReplicasLacked(
+    private Absence tellWhyReplicasLacked(
             Change change, ChangePaths paths, VersionPresence versions) {
         long answeredNanos = exchange.answeredNanos();
         Operation write = change.operation();
@@ -335,26 +340,28 @@ public final class ReadStory {
         List<NodeId> asked = Lists.map(exchange.heard(), Fact.Served.Heard::replica);
         List<NodeId> lacking = asked.isEmpty() ? List.of(server) : asked;
 
-        paths.tellLosses(
+        LossCause cause = paths.tellLosses(
                 node -> lacking.contains(node) || paths.copies.holders().isEmpty());
         if (!new QuorumSets(story, change).mayBeOnlyAccepted()) {
-            paths.tellHolders(knownNanos);
+            cause = paths.tellHolders(knownNanos, cause).cause();
         }
         boolean hadChange = asked.isEmpty()
                 ? paths.copies.holders().contains(server)
                 : exchange.heard().stream().anyMatch(heard -> versions.covers(heard.version()));
         if (Survivors.tell(change, answer, story)) {
             hadChange = true;
-        } else if (hadChange || (write != null && Losses.writes(story.part).contains(write))) {
-            paths.tellEarlierWinner();
+        } else if (!cause.isKnown()
+                && (hadChange || (write != null && Losses.writes(story.part).contains(write)))) {
+            cause = paths.tellEarlierWinner();
         }
         paths.tellOlder(
                 knownNanos,
                 (node, version) -> version.equals(answer.version())
                         && (lacking.contains(node) || !paths.copies.losses.isEmpty()));
         rules.tellLoweredGuarantee(answer);
-        if (!hadChange && !paths.isExplained()) {
-            rules.servingRule(answer).ifPresentOrElse(rules::tell, paths::tellRuleOfWriter);
+        if (!hadChange && !cause.isKnown()) {
+            rules.servingRule(answer)
+                    .ifPresentOrElse(rules::tell, () -> paths.tellRuleOfWriter(LossCause.UNKNOWN));
         }
         if (asked.isEmpty()
                 && !paths.copies.holders().contains(server)
@@ -374,7 +381,7 @@ public final class ReadStory {
                 rules.tellClock(step.node(), step.atNanos());
             });
         }
-        return lacking;
+        return new Absence(lacking, cause);
     }
 
     /** The last step that a node had taken in a change of the ring; null if there was none. */

@@ -44,27 +44,28 @@ public record VersionConflicts(StoryBuilder story, Change change) {
         story.add(new ReplicationClaim.Stamped(second.atNanos(), second.comparedWith(first)));
     }
 
-    /** If no node has taken the change, tells the version that they kept instead; returns whether it did. */
-    boolean tellKept(Copies copiesThen, VersionPresence versions, long atNanos) {
+    /** If no node has taken the change, tells the version that they kept instead. */
+    LossCause tellKept(Copies copiesThen, VersionPresence versions, long atNanos) {
         Noted made = versions.made();
         if (made == null || made.atNanos() > atNanos || !copiesThen.gains.isEmpty()) {
-            return false;
+            return LossCause.UNKNOWN;
         }
         Optional<Stamp> winner = copiesThen.states.values().stream()
                 .flatMap(state -> state.versions(versions.key()).stream())
                 .filter(version -> version.position() >= change.version().position())
                 .max(Comparator.naturalOrder())
                 .flatMap(version -> Stamps.of(version, atNanos, story.trace()));
-        winner.ifPresent(won -> tellWinner(
-                atNanos,
-                Stamps.of(made, story.trace()),
-                won,
-                copiesThen.states.values().stream()
-                        .filter(state -> state.versions(versions.key()).contains(won.version()))
-                        .map(ReplicaState::node)
-                        .filter(reached(made, atNanos)::contains)
-                        .toList()));
-        return winner.isPresent();
+        return winner.map(won -> tellWinner(
+                        atNanos,
+                        Stamps.of(made, story.trace()),
+                        won,
+                        copiesThen.states.values().stream()
+                                .filter(state ->
+                                        state.versions(versions.key()).contains(won.version()))
+                                .map(ReplicaState::node)
+                                .filter(reached(made, atNanos)::contains)
+                                .toList()))
+                .orElse(LossCause.UNKNOWN);
     }
 
     /** The node that made a version, and those that have handled a message of that step. */
@@ -82,14 +83,14 @@ public record VersionConflicts(StoryBuilder story, Change change) {
     }
 
     /**
-     * Tells of a write that had ended before the change began, and has a greater number; returns whether there is one.
+     * Tells of a write that had ended before the change began, and has a greater number.
      *
      * @param survived whether a write is known to have outlasted the change
      */
-    boolean tellEarlierWinner(Predicate<Operation> survived) {
+    LossCause tellEarlierWinner(Predicate<Operation> survived) {
         Operation loser = change.operation();
         if (loser == null || !overwrites(loser)) {
-            return false;
+            return LossCause.UNKNOWN;
         }
         Optional<Stamp> winner = story.acknowledgedChanges(loser.command().key())
                 .filter(operation -> overwrites(operation)
@@ -99,9 +100,9 @@ public record VersionConflicts(StoryBuilder story, Change change) {
                 .max(Comparator.comparing(Operation::version))
                 .map(operation -> Stamps.of(operation, story.trace()))
                 .filter(stamp -> stamp.isTime() || WriteOrder.of(story.part).leaderless());
-        winner.ifPresent(won ->
-                tellWinner(loser.returnedNanos(), Stamps.of(loser, story.trace()), won, List.of()));
-        return winner.isPresent();
+        return winner.map(won -> tellWinner(
+                        loser.returnedNanos(), Stamps.of(loser, story.trace()), won, List.of()))
+                .orElse(LossCause.UNKNOWN);
     }
 
     private static boolean overwrites(Operation operation) {
@@ -113,9 +114,12 @@ public record VersionConflicts(StoryBuilder story, Change change) {
         return command instanceof Command.Write || command instanceof Command.Delete;
     }
 
-    private void tellWinner(long atNanos, Stamp loser, Stamp winner, List<NodeId> nodes) {
+    private LossCause tellWinner(long atNanos, Stamp loser, Stamp winner, List<NodeId> nodes) {
         tell(loser, winner, story);
         story.add(new ReplicationClaim.Outnumbered(
                 atNanos, loser.comparedWith(winner), winner.comparedWith(loser), nodes));
+        return winner.atNanos() <= loser.atNanos()
+                ? LossCause.EARLIER_WRITE_WON
+                : LossCause.LATER_WRITE_WON;
     }
 }
