@@ -46,6 +46,11 @@ public record Row(
         }
     }
 
+    /** Whether the row counts the requests of all clients together. */
+    public boolean countsAllClients() {
+        return clients.isEmpty();
+    }
+
     public Requests requests(OperationKind kind) {
         return switch (kind) {
             case READ -> reads;

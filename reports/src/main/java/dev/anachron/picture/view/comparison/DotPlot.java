@@ -16,6 +16,7 @@ import dev.anachron.picture.model.TextStyle;
 import dev.anachron.report.Grouping;
 import dev.anachron.report.Texts;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,8 +33,8 @@ public final class DotPlot {
     private static final double MIN_FONT_SIZE = 12;
     private static final double MAX_FONT_SIZE = 18;
 
-    /** On a phone, the names must leave room for a panel. */
-    private static final double WIDEST_NAMES = 230;
+    /** On a phone, the labels must leave room for a panel. */
+    private static final double WIDEST_LABELS = 230;
 
     private static final double NARROWEST_PANEL = 76;
 
@@ -44,8 +45,9 @@ public final class DotPlot {
     private final Frame frame;
     private final Notes notes;
     private final TextStyle headingStyle;
-    private final Names names;
+    private final RowLabels labels;
     private final List<RequestColumn> columns;
+    private final List<Band> bands;
     private final List<List<Band>> parts;
 
     private DotPlot(
@@ -55,9 +57,9 @@ public final class DotPlot {
         this.frame = frame;
         notes = Notes.of(table);
         headingStyle = TextStyle.plain(fontSize, true);
-        double room = Math.min(WIDEST_NAMES, Frame.ROOM - NARROWEST_PANEL * columns.size());
-        names = new Names(table, notes, TextStyle.plain(fontSize, false), room);
-        List<Band> bands = names.bands(columns);
+        double room = Math.min(WIDEST_LABELS, Frame.ROOM - NARROWEST_PANEL * columns.size());
+        labels = new RowLabels(table, notes, TextStyle.plain(fontSize, false), room);
+        bands = bands();
         double height = drawFrame(new Canvas(), bands, panels(bands), "").height();
         parts = Parts.of(bands, part -> headingsHeight(part) + height(part) <= height);
     }
@@ -76,7 +78,7 @@ public final class DotPlot {
         ComparisonTable table = tables.requests().distinct();
         Frame frame = new Frame(title, source);
         DotPlot plot = new DotPlot(table, columns, frame, MIN_FONT_SIZE);
-        // The letters grow while that takes no further slide, and leaves the scales and names
+        // The letters grow while that takes no further slide, and leaves the scales and labels
         // whole.
         for (double fontSize = MIN_FONT_SIZE + 1; fontSize <= MAX_FONT_SIZE; fontSize++) {
             DotPlot larger = new DotPlot(table, columns, frame, fontSize);
@@ -97,9 +99,31 @@ public final class DotPlot {
                 .toList();
     }
 
+    /** A band for each row that has a number in some panel, by phase and then by varied values. */
+    private List<Band> bands() {
+        List<String> clients = table.clients();
+        List<Band> all = new ArrayList<>();
+        for (Phase phase : table.phases()) {
+            Grouping.by(table.in(phase).stream(), row -> row.setting().values()).values().stream()
+                    .flatMap(List::stream)
+                    .filter(row ->
+                            columns.stream().anyMatch(column -> column.hasCells(List.of(row))))
+                    .map(row -> new Band(
+                            phase, row, colour(row, clients), labels.of(row), labels.height(row)))
+                    .forEach(all::add);
+        }
+        return all;
+    }
+
+    /** Each group of clients has its own colour, if there are enough colours. */
+    private static Role colour(Row row, List<String> clients) {
+        return Role.OF_GROUPS.get(
+                clients.size() <= Role.OF_GROUPS.size() ? clients.indexOf(row.clients()) : 0);
+    }
+
     private boolean isRoomy() {
-        return panels(names.bands(columns)).stream().allMatch(panel -> panel.spare() == 0)
-                && !names.areSqueezed();
+        return panels(bands).stream().allMatch(panel -> panel.spare() == 0)
+                && !labels.areSqueezed();
     }
 
     /** A column that is empty in these bands gets no panel. */
@@ -108,7 +132,7 @@ public final class DotPlot {
         List<RequestColumn> shown =
                 columns.stream().filter(column -> column.hasCells(rows)).toList();
         return Panel.of(
-                columns, shown, table.rows(), Frame.MARGIN + names.width(), headingStyle.size());
+                columns, shown, table.rows(), Frame.MARGIN + labels.width(), headingStyle.size());
     }
 
     private Drawing drawing(int index) {
@@ -143,7 +167,7 @@ public final class DotPlot {
     /** Writes all that surrounds these bands, and returns their room. */
     private Box drawFrame(Canvas canvas, List<Band> bands, List<Panel> panels, String partLabel) {
         double title = frame.drawTitle(canvas);
-        double top = names.drawHeadings(canvas, title);
+        double top = labels.drawHeadings(canvas, title);
         double width = panels.getFirst().width();
         double longestWord = headingStyle.widest(panels.stream()
                 .flatMap(panel -> Stream.of(panel.column().heading(table).split(" ", -1))));
@@ -169,16 +193,15 @@ public final class DotPlot {
         for (int i = 0; i < block.size(); i++) {
             Band band = block.get(i);
             int shared = i == 0 ? 0 : band.shared(block.get(i - 1));
-            if (shared == 0 || shared < band.names().size() - 1) {
+            if (shared == 0 || shared < band.labels().size() - 1) {
                 canvas.line(
                         shared == 0 ? Role.FAINT : Role.GRID,
                         Pen.THIN,
                         Segment.level(Frame.MARGIN, Frame.WIDTH - Frame.MARGIN, y));
             }
             double middle = y + band.height() * stretch / 2;
-            names.draw(canvas, band, shared, middle);
-            panels.forEach(
-                    panel -> panel.draw(canvas, band.row(), names.colour(band.row()), middle));
+            labels.draw(canvas, band, shared, middle);
+            panels.forEach(panel -> panel.draw(canvas, band.row(), band.colour(), middle));
             y += band.height() * stretch;
         }
         return y;

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Divides the bands of a dot plot among slides: by phase, and within a long phase by their first name. Phases during a fault come first. */
+/**
+ * Divides the bands of a dot plot among slides: by phase, and within a long phase by their first
+ * label. Phases during a fault come first.
+ */
 final class Parts {
     private Parts() {}
 
