@@ -7,9 +7,7 @@ import static dev.anachron.load.stored.StoredScenario.variant;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.experiment.SweepSection;
-import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.variant.SetOption;
-import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
@@ -130,9 +128,7 @@ final class StoredDefaults {
 
     /** Adds the old value of each default that would grow or be refused. */
     private void addDefaults(Mapping variant, boolean withSettings, Map<String, Tree> values) {
-        VariantContent content = VariantContent.withoutNotices(
-                variant, head.seed(), Catalogues.standard(), new Problems());
-        Setup setup = content.setup();
+        Setup setup = StoredVariant.setup(variant, head.seed());
         if (setup == null) {
             return;
         }

@@ -5,9 +5,7 @@ import static dev.anachron.load.stored.StoredScenario.variant;
 
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
-import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.MissingLatencies;
-import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -45,9 +43,7 @@ final class StoredLinks {
         if (network.value("regions") == null) {
             return links;
         }
-        Setup setup = VariantContent.withoutNotices(
-                        variant, seed, Catalogues.standard(), new Problems())
-                .setup();
+        Setup setup = StoredVariant.setup(variant, seed);
         if (setup == null) {
             return links;
         }

@@ -1,15 +1,11 @@
 package dev.anachron.load.stored;
 
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
-import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.yaml.Changes;
-import dev.anachron.load.yaml.Problem;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -60,7 +56,7 @@ public final class StoredScenario {
         // The units come first, since the other steps load the scenario.
         StoredUnits units = new StoredUnits(stored);
         StoredArrivals arrivals =
-                format < 3 ? new StoredArrivals(corrected(source, units.tree, notices)) : null;
+                format < 3 ? new StoredArrivals(corrected(units.tree, notices)) : null;
         Mapping closed = arrivals == null ? units.tree : arrivals.closed;
         Mapping migrated = StoredLinks.written(format < 4 ? fromFormat3(closed) : closed);
         if (migrated.equals(stored)) {
@@ -94,23 +90,11 @@ public final class StoredScenario {
                 : TreeWriter.write(today);
     }
 
-    /** The scenario without the mistakes that format 1 accepted. */
-    private static Mapping corrected(Source source, Mapping stored, Problems notices) {
-        if (stored.find("sweep") == null && problems(source, stored).isEmpty()) {
-            return stored;
-        }
+    /** The scenario without the mistakes that formats 1 and 2 accepted. */
+    private static Mapping corrected(Mapping stored, Problems notices) {
         Mapping today = withVariants(stored.without(LENIENT), notices);
-        today = withoutLateQuestions(today, problems(source, today), notices);
+        today = StoredQuestions.withoutLate(today, notices);
         return new StoredVariation(stored, today).migrated(notices);
-    }
-
-    private static List<Problem> problems(Source source, Mapping tree) {
-        try {
-            ScenarioLoader.loadPart(source, tree);
-            return List.of();
-        } catch (InvalidScenarioException e) {
-            return e.problems();
-        }
     }
 
     /** Migrates each variant alone. Where its changes no longer lead to the result, it replaces the whole section. */
@@ -174,24 +158,6 @@ public final class StoredScenario {
 
     static String text(@Nullable Tree tree) {
         return tree == null ? "" : TreeWriter.flow(tree);
-    }
-
-    /** Drops the questions that are timed after the end of the run. Format 1 accepted them, but never showed them. */
-    private static Mapping withoutLateQuestions(
-            Mapping root, List<Problem> problems, Problems notices) {
-        List<Tree> all = Tree.itemsOf(root.value(ToldReader.QUESTIONS));
-        List<Tree> late = all.stream()
-                .filter(tree -> tree instanceof Mapping question
-                        && StoredVariant.isRefused(question.value("at"), problems))
-                .toList();
-        late.forEach(tree -> notices.notice(
-                tree.place(), "this question is after the end of the run, and is left out"));
-        List<Tree> kept = all.stream().filter(tree -> !late.contains(tree)).toList();
-        return late.isEmpty()
-                ? root
-                : kept.isEmpty()
-                        ? root.without(ToldReader.QUESTIONS)
-                        : root.with(ToldReader.QUESTIONS, new Tree.Items(root.place(), kept));
     }
 
     /** Renews the fingerprints under {@code written-for} if they matched before, since the author's text still fits the unchanged runs. */

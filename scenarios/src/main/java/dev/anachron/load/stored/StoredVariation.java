@@ -40,10 +40,10 @@ record StoredVariation(Mapping stored, Mapping today) {
 
     private static List<Entry> rewritings(Entry entry) {
         String onZab =
-                entry.key().replace(StoredVariant.ELECTION_TIMEOUT, StoredVariant.SYNC_LIMIT);
+                entry.key().replace(StoredZooKeeper.ELECTION_TIMEOUT, StoredZooKeeper.SYNC_LIMIT);
         List<Entry> all = new ArrayList<>(List.of(
                 entry,
-                rewritten(entry, onZab, StoredVariant::least),
+                rewritten(entry, onZab, StoredZooKeeper::lowerEnd),
                 rewritten(entry, entry.key(), level -> level.replace("strong", "session"))));
         List<String> path = Changes.split(entry.key());
         if (path.size() > 1 && path.get(0).equals("faults") && path.get(1).matches("\\d{1,4}")) {

@@ -1,6 +1,7 @@
 package dev.anachron.load.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each file {@code NAME.yaml} has format 1, and {@code NAME.today.yaml} gives the same runs. */
@@ -36,6 +38,50 @@ class StoredScenarioTest {
         assertThat(ScenarioLoader.load(new Source("s.yaml", today.text()), Overrides.NONE)
                         .resolvedYaml())
                 .isEqualTo(loaded.resolvedYaml());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            settings: { election-timeout: 2s } | crash: n1                                   | zab
+            settings: { pipelining: true }     | crash: n1                                   | raft
+            settings: { bugs: [forget-vote] }  | crash: n1                                   | raft
+            logs: { n1: [1] }                  | crash: n1                                   | raft
+            handler-times: { VoteReply: 1ms }  | crash: n1                                   | raft
+            settings: {}                       | loss: { share: 5%, type: Heartbeat }        | raft
+            settings: {}                       | timeout: { on: n1, timer: Heartbeat }       | zab
+            settings: {}                       | timeout: { on: n1, timer: ElectionTimeout } | raft
+            settings: { tick: 1s }             | timeout: { on: n1, timer: ElectionTimeout } | zab
+            """)
+    void zooKeeperRunsOnRaftOnlyIfItNamesAPartOfRaft(String cluster, String fault, String protocol)
+            throws Exception {
+        Loaded loaded = ScenarioLoader.load(storedZooKeeper(cluster, fault), Overrides.NONE);
+
+        assertThat(loaded.scenario()
+                        .variants()
+                        .getFirst()
+                        .setup()
+                        .cluster()
+                        .protocol()
+                        .name())
+                .isEqualTo(protocol);
+    }
+
+    @Test
+    void aLaterRefusalDoesNotChangeTheProtocol() {
+        Source today = storedZooKeeper("settings: {}", "disk: { on: n1, stall: true }");
+
+        assertThat(today.text()).contains("system: zookeeper");
+        assertThatThrownBy(() -> ScenarioLoader.load(today, Overrides.NONE))
+                .hasMessageContaining("a server waits for its own disk");
+    }
+
+    private static Source storedZooKeeper(String cluster, String fault) {
+        return StoredScenario.of(new Source("s.yaml", """
+                duration: 1s
+                cluster: { system: zookeeper, nodes: 3, %s }
+                clients: [{ name: c, workload: register }]
+                faults: [{ at: 100ms, %s }]
+                """.formatted(cluster, fault)));
     }
 
     @Test
