@@ -127,9 +127,8 @@ final class EventFile {
                     case JSON -> new EdnHistory(text, true, findings).readInto(events);
                     case LINES -> new LogHistory(text, false, findings).readInto(events);
                     case LOG -> new LogHistory(text, true, findings).readInto(events);
-                    case TIMED_LINES, LANES ->
-                        ClassNotation.read(
-                                text, layout == Recognition.Layout.LANES, events, findings);
+                    case TIMED_LINES -> ClassNotation.readTimedLines(text, events, findings);
+                    case LANES -> ClassNotation.readLanes(text, events, findings);
                     case OPERATIONS, PLUME -> throw new AssertionError("read before");
                 }
             } catch (MalformedException e) {

@@ -1,7 +1,7 @@
 package dev.anachron.histories.format;
 
 import dev.anachron.histories.Format;
-import dev.anachron.histories.notation.ClassNotation;
+import dev.anachron.histories.notation.NotationRecognition;
 import dev.anachron.text.MalformedException;
 
 import java.util.List;
@@ -127,7 +127,7 @@ public record Recognition(Format format, Layout layout) {
         if (all.isEmpty()) {
             throw new MalformedException("there is nothing in this; " + EXPECTED);
         }
-        Format classroom = asked == Format.AUTO ? ClassNotation.of(all) : asked;
+        Format classroom = asked == Format.AUTO ? NotationRecognition.of(all).orElse(asked) : asked;
         if (classroom == Format.LINES || classroom == Format.LANES) {
             return new Recognition(
                     classroom, classroom == Format.LANES ? Layout.LANES : Layout.TIMED_LINES);
@@ -156,7 +156,9 @@ public record Recognition(Format format, Layout layout) {
         if (TABLE.matcher(text).find() && !LogHistory.begins(text)) {
             throw new MalformedException("this is a table;" + FOR_EXAMPLE);
         }
-        if (asked == Format.AUTO && !text.startsWith("{") && ClassNotation.resemblesLanes(all)) {
+        if (asked == Format.AUTO
+                && !text.startsWith("{")
+                && NotationRecognition.resemblesLanes(all)) {
             return new Recognition(Format.LANES, Layout.LANES);
         }
         if ("{[(#;".indexOf(text.charAt(0)) < 0) {
