@@ -11,6 +11,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.section.FinalReadsReader;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Tree;
 import dev.anachron.run.blame.ForcedDeliveries;
 import dev.anachron.run.blame.ForcedDeliveries.MessageOnLink;
 import dev.anachron.scenario.Setup;
@@ -56,6 +57,7 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
             "list-offsets",
             "transaction");
 
+    private static final String FAULTS = "faults";
     private static final String EXCEPT = "faults.1.loss.except";
 
     Candidate {
@@ -81,7 +83,23 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
     }
 
     Candidate withSeed(long seed) {
-        return with("seed", Long.toString(seed));
+        return new Candidate(frame.withText("seed", Long.toString(seed)), steps, through);
+    }
+
+    /** The faults as they are written, in their order. */
+    List<WrittenFault> faults() {
+        return frame.at(FAULTS) instanceof Tree.Items list
+                ? list.items().stream().map(WrittenFault::new).toList()
+                : List.of();
+    }
+
+    Candidate withFaults(List<WrittenFault> faults) {
+        if (faults.isEmpty()) {
+            return without(FAULTS);
+        }
+        List<Tree> items = faults.stream().map(WrittenFault::tree).toList();
+        Tree list = new Tree.Items(items.getFirst().place(), items);
+        return new Candidate(frame.with(FAULTS, list), steps, through);
     }
 
     Candidate with(List<ScriptStep> others) {
@@ -164,7 +182,7 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
     }
 
     private boolean spares() {
-        return !through.isEmpty() && frame.size("faults") == 1;
+        return !through.isEmpty() && frame.size(FAULTS) == 1;
     }
 
     /** The numbers of the spared messages in the candidate's own run. */
@@ -258,7 +276,7 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
     List<Long> moments(Setup setup) {
         List<Long> moments = new ArrayList<>();
         steps.forEach(step -> moments.add(step.atNanos()));
-        for (int i = 1; i <= frame.size("faults"); i++) {
+        for (int i = 1; i <= frame.size(FAULTS); i++) {
             var fault = setup.faults().get(i - 1);
             moments.add(fault.atNanos());
             if (fault.when() == null && !frame.text("faults." + i + ".for").isEmpty()) {
@@ -291,7 +309,7 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
     /** The candidate with other times. */
     Candidate moved(Setup setup, LongUnaryOperator to) {
         EditableScenario moved = ending(frame, setup, to.applyAsLong(endNanos(setup)));
-        for (int i = 1; i <= frame.size("faults"); i++) {
+        for (int i = 1; i <= frame.size(FAULTS); i++) {
             var fault = setup.faults().get(i - 1);
             long at = to.applyAsLong(fault.atNanos());
             if (fault.when() == null || at > 0) {

@@ -63,7 +63,7 @@ record MessageFaultSearch(Trying trying) {
                 }
             }
         }
-        trying.first(candidates);
+        trying.adoptFirstFailing(candidates);
     }
 
     /** Tries other seeds, with which a random loss may cause the violation earlier. */
@@ -73,10 +73,9 @@ record MessageFaultSearch(Trying trying) {
             Candidate current = trying.smallest();
             long nanos = current.setup().orElseThrow().durationNanos() / 2;
             String half = Quantities.durationText(nanos - nanos % SimTime.MILLI);
-            sooner = trying.first(LongStream.rangeClosed(1, SOONER_SEEDS)
-                            .mapToObj(seed -> current.with("duration", half).withSeed(seed))
-                            .toList())
-                    >= 0;
+            sooner = trying.adoptFirstFailing(LongStream.rangeClosed(1, SOONER_SEEDS)
+                    .mapToObj(seed -> current.with("duration", half).withSeed(seed))
+                    .toList());
         }
     }
 

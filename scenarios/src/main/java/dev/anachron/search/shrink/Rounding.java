@@ -16,10 +16,10 @@ record Rounding(Trying trying) {
 
     void run() {
         // This saves a try for each event of a long script.
-        trying.first(Lists.map(
+        trying.adoptFirstFailing(Lists.map(
                 UNITS_NANOS, unit -> moved(moment -> moment + Math.floorMod(-moment, unit))));
         for (long at : trying.smallest().moments(trying.setup())) {
-            trying.first(UNITS_NANOS.stream()
+            trying.adoptFirstFailing(UNITS_NANOS.stream()
                     .filter(unit -> at % unit != 0)
                     .flatMap(unit -> Stream.of(at - at % unit, at - at % unit + unit))
                     .distinct()

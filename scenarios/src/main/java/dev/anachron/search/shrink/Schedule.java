@@ -41,8 +41,8 @@ record Schedule(Trying trying) {
         if (isDrawn(drawn)) {
             Candidate fixed = drawn.with(SHARE, "100%");
             List<MessageOnLink> through = List.copyOf(through(drawn));
-            if (trying.take(fixed.sparing(through))) {
-                trying.fewest(through, fixed::sparing);
+            if (trying.adoptIfFailing(fixed.sparing(through))) {
+                trying.removeUnneeded(through, fixed::sparing);
             }
         }
     }
@@ -67,7 +67,7 @@ record Schedule(Trying trying) {
         boolean calm = drawn.frame().text("network.latency").matches("|\\d+[mu]s");
         if (!calm && drawn.frame().size("faults") == 0) {
             Candidate fixed = drawn.with("network.latency", FIXED_LATENCY);
-            trying.first(delayFaults(fixed).stream()
+            trying.adoptFirstFailing(delayFaults(fixed).stream()
                     .map(late -> fixed.with("faults", "[" + late + "]"))
                     .toList());
         }

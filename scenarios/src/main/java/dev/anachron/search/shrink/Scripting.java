@@ -73,10 +73,10 @@ final class Scripting {
                 .filter(script -> script.setup().isPresent())
                 .flatMap(script -> Stream.of(withoutAsks(script), script))
                 .toList();
-        if (!scripts.isEmpty() && trying.first(scripts) < 0) {
+        if (!scripts.isEmpty() && !trying.adoptFirstFailing(scripts)) {
             Candidate fullest = scripts.getLast();
-            if (trying.first(interrupted(withoutAsks(fullest))) < 0) {
-                trying.first(IntStream.rangeClosed(1, SEEDS)
+            if (!trying.adoptFirstFailing(interrupted(withoutAsks(fullest)))) {
+                trying.adoptFirstFailing(IntStream.rangeClosed(1, SEEDS)
                         .mapToObj(fullest::withSeed)
                         .toList());
             }

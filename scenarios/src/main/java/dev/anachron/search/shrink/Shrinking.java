@@ -15,6 +15,7 @@ import dev.anachron.spi.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -102,7 +103,7 @@ record Shrinking(Trying trying) {
                 .mapToObj(number -> "clients." + number)
                 .filter(client -> current.frame().at(client + ".rate") != null)
                 .toList();
-        trying.fewest(paced, kept -> current.with(frame -> closed(frame, paced, kept)));
+        trying.removeUnneeded(paced, kept -> current.with(frame -> closed(frame, paced, kept)));
     }
 
     private static EditableScenario closed(
@@ -120,8 +121,9 @@ record Shrinking(Trying trying) {
     }
 
     private void singlePauses() {
-        if (SinglePauses.of(smallest()).filter(trying::take).isPresent()) {
-            trying.fewestFaults();
+        Optional<Candidate> single = SinglePauses.of(smallest());
+        if (single.isPresent() && trying.adoptIfFailing(single.get())) {
+            trying.removeUnneededFaults();
         }
     }
 
@@ -133,13 +135,13 @@ record Shrinking(Trying trying) {
                 .mapToObj(nanos ->
                         smallest().with(frame -> Candidate.ending(frame, trying.setup(), nanos)))
                 .toList();
-        if (trying.first(shorter) > 0) {
+        if (trying.adoptFirstFailing(shorter) && !smallest().equals(shorter.getFirst())) {
             shorten();
         }
     }
 
     private void removeParts() {
-        trying.fewestFaults();
+        trying.removeUnneededFaults();
         new TriggeredFaults(trying).reduce();
         removeClients();
         removeNodes();
@@ -148,7 +150,7 @@ record Shrinking(Trying trying) {
     private void removeClients() {
         Candidate current = smallest();
         List<String> clients = clientNames();
-        trying.fewest(
+        trying.removeUnneeded(
                 clients,
                 kept -> current.with(frame -> keeping(frame, clients, kept))
                         .with(Lists.filter(
@@ -161,7 +163,8 @@ record Shrinking(Trying trying) {
         List<String> nodes = Lists.map(trying.setup().cluster().nodes(), NodeId::name);
         Candidate current = smallest().with("cluster.nodes", nodes.toString());
         if (nodes.size() > FEW_NODES) {
-            trying.fewest(nodes, kept -> current.with(frame -> keeping(frame, nodes, kept)));
+            trying.removeUnneeded(
+                    nodes, kept -> current.with(frame -> keeping(frame, nodes, kept)));
             return;
         }
         List<Candidate> fewer = new ArrayList<>();
@@ -169,7 +172,7 @@ record Shrinking(Trying trying) {
             fewer.addAll(current.with(frame -> keeping(frame, nodes, kept))
                     .alsoWithMajorities(kept.size()));
         }
-        trying.first(fewer);
+        trying.adoptFirstFailing(fewer);
     }
 
     /** All proper subsets, the smallest first. */
@@ -210,7 +213,7 @@ record Shrinking(Trying trying) {
     private void removeAsks() {
         Candidate current = smallest();
         List<ScriptStep> steps = current.steps();
-        trying.fewest(
+        trying.removeUnneeded(
                 steps.stream().filter(step -> step.asks() != null).toList(),
                 kept -> current.with(
                         Lists.map(steps, step -> kept.contains(step) ? step : step.asking(null))));
@@ -218,13 +221,13 @@ record Shrinking(Trying trying) {
 
     private void removeSteps() {
         Candidate current = smallest();
-        trying.fewest(current.steps(), current::with);
+        trying.removeUnneeded(current.steps(), current::with);
         removeIdleClients();
-        while (trying.first(endsWithOtherSeeds()) >= 0
-                || trying.first(spreadWithoutOneStep()) >= 0
-                || (smallest().steps().size() > 2 && trying.first(withOtherSeeds()) >= 0)) {
+        while (trying.adoptFirstFailing(endsWithOtherSeeds())
+                || trying.adoptFirstFailing(spreadWithoutOneStep())
+                || (smallest().steps().size() > 2 && trying.adoptFirstFailing(withOtherSeeds()))) {
             Candidate fewer = smallest();
-            trying.fewest(fewer.steps(), fewer::with);
+            trying.removeUnneeded(fewer.steps(), fewer::with);
         }
     }
 
@@ -234,7 +237,7 @@ record Shrinking(Trying trying) {
         List<String> all = clientNames();
         List<String> busy = Lists.map(current.steps(), step -> step.client().name());
         if (!Candidate.hasWorkloads(trying.setup()) && !busy.containsAll(all)) {
-            trying.take(current.with(frame -> keeping(frame, all, busy)));
+            trying.adoptIfFailing(current.with(frame -> keeping(frame, all, busy)));
         }
     }
 
@@ -304,7 +307,7 @@ record Shrinking(Trying trying) {
     private void splitGroups() {
         if (!smallest().steps().isEmpty()
                 && hasGroups()
-                && trying.take(smallest()
+                && trying.adoptIfFailing(smallest()
                         .with(frame -> SingleClients.ofAllGroups(frame, trying.setup())))) {
             removeClients();
         }
@@ -333,7 +336,7 @@ record Shrinking(Trying trying) {
                 }
             }
         }
-        if (trying.first(merged) >= 0 && trying.setup().clients().size() < clients.size()) {
+        if (trying.adoptFirstFailing(merged) && trying.setup().clients().size() < clients.size()) {
             mergeClients();
         }
     }
@@ -357,7 +360,7 @@ record Shrinking(Trying trying) {
                         : step)
                 .toList();
         if (!renamed.equals(smallest().steps())) {
-            trying.take(smallest().with(renamed));
+            trying.adoptIfFailing(smallest().with(renamed));
         }
     }
 
@@ -370,7 +373,8 @@ record Shrinking(Trying trying) {
     private void fixLatency() {
         Candidate current = smallest();
         if (!current.frame().text("network.latency").matches("\\d+ms|")) {
-            trying.first(Lists.map(LATENCIES, latency -> current.with("network.latency", latency)));
+            trying.adoptFirstFailing(
+                    Lists.map(LATENCIES, latency -> current.with("network.latency", latency)));
         }
     }
 
@@ -403,10 +407,10 @@ record Shrinking(Trying trying) {
         if (smallest().frame().keys("cluster.settings").isEmpty()) {
             removeUnlessNeeded("cluster.settings", List.of());
         }
-        trying.take(smallest().renumbered(trying.setup().cluster().nodes()));
+        trying.adoptIfFailing(smallest().renumbered(trying.setup().cluster().nodes()));
         String count = Integer.toString(trying.setup().cluster().nodes().size());
         if (!smallest().frame().text("cluster.nodes").equals(count)) {
-            trying.take(smallest().with("cluster.nodes", count));
+            trying.adoptIfFailing(smallest().with("cluster.nodes", count));
         }
     }
 
@@ -416,9 +420,8 @@ record Shrinking(Trying trying) {
         Stream<Candidate> others = values.stream()
                 .map(value -> current.with(path, value))
                 .filter(other -> other.setup().isPresent());
-        if (current.frame().at(path) != null
-                && trying.first(others.toList(), (_, fails) -> !fails) < 0) {
-            trying.take(current.without(path));
+        if (current.frame().at(path) != null && !trying.anyPasses(others.toList())) {
+            trying.adoptIfFailing(current.without(path));
         }
     }
 
@@ -435,7 +438,7 @@ record Shrinking(Trying trying) {
             }
             long at = all.get(i);
             long before = i == 0 ? 0 : all.get(i - 1);
-            trying.first(gaps(at - before).stream()
+            trying.adoptFirstFailing(gaps(at - before).stream()
                     .map(gap -> current.moved(
                             now, moment -> moment < at ? moment : moment - at + before + gap))
                     .toList());

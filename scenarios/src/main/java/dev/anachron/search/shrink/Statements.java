@@ -23,7 +23,7 @@ record Statements(Trying trying) {
             }
         }
         if (!all.isEmpty()) {
-            trying.fewest(all, kept -> whole.with(only(whole.steps(), kept)));
+            trying.removeUnneeded(all, kept -> whole.with(only(whole.steps(), kept)));
         }
     }
 

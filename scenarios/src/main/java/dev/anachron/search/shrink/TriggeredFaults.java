@@ -1,88 +1,105 @@
 package dev.anachron.search.shrink;
 
-import dev.anachron.load.EditableScenario;
-import dev.anachron.scenario.Setup.PlannedFault;
+import static dev.anachron.search.shrink.WrittenFault.Trigger.END;
+import static dev.anachron.search.shrink.WrittenFault.Trigger.START;
 
+import dev.anachron.scenario.Setup.PlannedFault;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** A step of shrinking: removes and simplifies faults that wait for events. Other seeds are tried, since a fault may only have changed random choices. */
+/**
+ * The step of shrinking for scenarios with faults that wait for events, such as {@code when: vote}.
+ *
+ * <p>Such a scenario often needs a fault or its clients only because they shift the random choices.
+ * So this step tries each removal with many seeds, whereas most steps keep the seed.
+ */
 record TriggeredFaults(Trying trying) {
 
-    /** About how many runs are spent on removing one more fault. */
-    private static final int RUNS = 240;
+    /** How many pairs of a removal and a seed are tried before the search gives up. */
+    private static final int ATTEMPTS = 240;
 
-    private static final List<String> DETAILS =
-            List.of("until", "until.after", "until.nth", "when.after", "when.nth", "at", "when");
+    /** The ways to simplify one fault, in the order in which they are tried. */
+    private static final List<UnaryOperator<WrittenFault>> SIMPLIFICATIONS = List.of(
+            fault -> fault.without(END),
+            fault -> fault.withoutDelay(END),
+            fault -> fault.atFirstOccurrence(END),
+            fault -> fault.withoutDelay(START),
+            fault -> fault.atFirstOccurrence(START),
+            WrittenFault::withoutMoment,
+            fault -> fault.without(START),
+            fault -> fault.inShortForm(START),
+            fault -> fault.inShortForm(END));
 
     void reduce() {
-        if (trying.setup().faults().stream().noneMatch(PlannedFault::isTriggered)) {
-            return;
+        if (trying.setup().faults().stream().anyMatch(PlannedFault::isTriggered)) {
+            removeFaults();
+            simplifyFaults();
+            removeClients();
         }
-        while (trying.first(withOneLess()) >= 0) {
-            trying.fewestFaults();
-        }
-        for (int i = 1; i <= trying.smallest().frame().size("faults"); i++) {
-            simplify("faults." + i);
-        }
-        trying.first(withoutClients());
     }
 
-    /** Clients, too, may only have changed the course of chance. Once they have a script, its steps are removed instead. */
-    private List<Candidate> withoutClients() {
-        Candidate whole = trying.smallest();
-        int seeds = whole.steps().isEmpty() && whole.frame().size("clients") > 0 ? RUNS : 0;
-        return IntStream.rangeClosed(1, seeds)
-                .mapToObj(seed -> whole.with(
-                        frame -> frame.without("clients").withText("seed", Integer.toString(seed))))
+    private void removeFaults() {
+        while (trying.adoptFirstFailing(withOneFaultLess(trying.smallest()))) {
+            trying.removeUnneededFaults();
+        }
+    }
+
+    /** The candidates that lack one fault, the last fault first: all with seed 1, then seed 2. */
+    private static List<Candidate> withOneFaultLess(Candidate whole) {
+        List<WrittenFault> faults = whole.faults();
+        if (faults.size() < 2) {
+            return List.of();
+        }
+        List<Candidate> candidates = new ArrayList<>();
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Candidate seeded = whole.withSeed(1 + attempt / faults.size());
+            List<WrittenFault> others = new ArrayList<>(faults);
+            WrittenFault removed = others.remove(faults.size() - 1 - attempt % faults.size());
+            candidates.add(seeded.withFaults(others));
+            List<WrittenFault> sooner = startingSooner(others, removed);
+            if (!sooner.equals(others)) {
+                candidates.add(seeded.withFaults(sooner));
+            }
+        }
+        return candidates;
+    }
+
+    /**
+     * Lets the faults that started after a removed one wait for one event less, since the removed
+     * fault may have caused one of the events that they count.
+     */
+    private static List<WrittenFault> startingSooner(
+            List<WrittenFault> faults, WrittenFault removed) {
+        return faults.stream()
+                .map(fault -> fault.startingOccurrence() > removed.startingOccurrence()
+                        ? fault.startingOneOccurrenceSooner()
+                        : fault)
                 .toList();
     }
 
-    private List<Candidate> withOneLess() {
-        Candidate whole = trying.smallest();
-        int faults = whole.frame().size("faults");
-        List<Candidate> fewer = new ArrayList<>();
-        for (int run = 0; faults > 1 && run < RUNS; run++) {
-            String fault = "faults." + (faults - run % faults);
-            String seed = Integer.toString(1 + run / faults);
-            fewer.add(whole.with(frame -> frame.without(fault).withText("seed", seed)));
-            EditableScenario sooner = sooner(whole.frame(), nth(whole.frame(), fault));
-            if (!sooner.yaml().equals(whole.frame().yaml())) {
-                fewer.add(whole.with(frame -> sooner.without(fault).withText("seed", seed)));
+    private void simplifyFaults() {
+        for (int index = 0; index < trying.smallest().faults().size(); index++) {
+            for (UnaryOperator<WrittenFault> simplification : SIMPLIFICATIONS) {
+                Candidate current = trying.smallest();
+                List<WrittenFault> simpler = new ArrayList<>(current.faults());
+                simpler.set(index, simplification.apply(simpler.get(index)));
+                if (!simpler.equals(current.faults())) {
+                    trying.adoptIfFailing(current.withFaults(simpler));
+                }
             }
         }
-        return fewer;
     }
 
-    /** A fault may only have caused the event for which the next one waits. Without it, later ones wait for one event less. */
-    private static EditableScenario sooner(EditableScenario frame, int removed) {
-        EditableScenario sooner = frame;
-        for (int i = 1; i <= frame.size("faults"); i++) {
-            int nth = nth(frame, "faults." + i);
-            if (nth > removed) {
-                sooner = sooner.withText("faults." + i + ".when.nth", Integer.toString(nth - 1));
-            }
-        }
-        return sooner;
-    }
-
-    private static int nth(EditableScenario frame, String fault) {
-        String written = frame.text(fault + ".when.nth");
-        return written.matches("\\d{1,9}") ? Integer.parseInt(written) : 1;
-    }
-
-    private void simplify(String fault) {
-        for (String detail : DETAILS) {
-            if (trying.smallest().frame().at(fault + "." + detail) != null) {
-                trying.take(trying.smallest().without(fault + "." + detail));
-            }
-        }
-        for (String key : List.of(fault + ".when", fault + ".until")) {
-            if (trying.smallest().frame().keys(key).equals(List.of("event"))) {
-                trying.take(trying.smallest()
-                        .with(frame -> frame.withText(key, frame.text(key + ".event"))));
-            }
+    /** Removes all clients at once, unless they have a script, whose steps are removed singly. */
+    private void removeClients() {
+        Candidate current = trying.smallest();
+        if (current.steps().isEmpty() && !trying.setup().clients().isEmpty()) {
+            Candidate withoutClients = current.without("clients");
+            trying.adoptFirstFailing(IntStream.rangeClosed(1, ATTEMPTS)
+                    .mapToObj(withoutClients::withSeed)
+                    .toList());
         }
     }
 }

@@ -8,13 +8,13 @@ import dev.anachron.search.shrink.Shrink.Watcher;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Holds the smallest failing scenario of a shrink, and its budget. It tries candidates in parallel,
- * and selects the first in their order that still breaks the promise. So the result does not depend
+ * and adopts the first in their order that still breaks the promise. So the result does not depend
  * on the number of parallel runs.
  */
 final class Trying {
@@ -68,14 +68,18 @@ final class Trying {
         operations = result.operations();
     }
 
-    private boolean accepts(Candidate failing) {
-        long count = failing.operations();
+    /** Adopts a candidate that has run, unless it passed or has more operations. */
+    private boolean adopt(Candidate candidate, boolean fails) {
+        if (!fails) {
+            return false;
+        }
+        long count = candidate.operations();
         if (count > operations && !onDetour) {
             return false;
         }
-        smallest = failing;
+        smallest = candidate;
         operations = count;
-        result = count <= operationsAtFirst ? failing : result;
+        result = count <= operationsAtFirst ? candidate : result;
         return true;
     }
 
@@ -88,22 +92,39 @@ final class Trying {
         return runs >= budget.runs() || LimitClock.nanos() - startNanos > budget.nanos();
     }
 
-    boolean take(Candidate candidate) {
-        return first(List.of(candidate)) == 0;
+    /**
+     * Makes the candidate the smallest one if it still breaks the promise without more operations.
+     *
+     * @return whether it was adopted
+     */
+    boolean adoptIfFailing(Candidate candidate) {
+        return adoptFirstFailing(List.of(candidate));
     }
 
     /**
-     * The index of the first candidate that still breaks the promise without more operations, which
-     * becomes the smallest one; -1 for none.
+     * Tries the candidates as {@link #adoptIfFailing} does, until one is adopted.
+     *
+     * @return whether one was adopted
      */
-    int first(List<Candidate> candidates) {
-        return first(candidates, (candidate, fails) -> fails && accepts(candidate));
+    boolean adoptFirstFailing(List<Candidate> candidates) {
+        return runUntil(candidates, this::adopt).isPresent();
     }
 
-    /** The index of the first candidate that is sought, given whether it fails; -1 for none. */
-    int first(List<Candidate> candidates, BiPredicate<Candidate, Boolean> sought) {
+    /** Runs the candidates until one does not break the promise. The smallest one stays. */
+    boolean anyPasses(List<Candidate> candidates) {
+        return runUntil(candidates, (_, fails) -> !fails).isPresent();
+    }
+
+    /**
+     * Runs the candidates until one is sought, or the budget is used up.
+     *
+     * @param sought gets each candidate in order, and whether it broke the promise
+     * @return the index of the sought candidate
+     */
+    private OptionalInt runUntil(
+            List<Candidate> candidates, BiPredicate<Candidate, Boolean> sought) {
         if (candidates.isEmpty() || over()) {
-            return -1;
+            return OptionalInt.empty();
         }
         List<Integer> found = new ArrayList<>();
         InOrder<Candidate, Boolean> inOrder = new InOrder<>(
@@ -122,7 +143,7 @@ final class Trying {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return found.isEmpty() ? -1 : found.getFirst();
+        return found.isEmpty() ? OptionalInt.empty() : OptionalInt.of(found.getFirst());
     }
 
     // Delta debugging
@@ -132,11 +153,10 @@ final class Trying {
      * until each remaining item is needed.
      *
      * @param candidate creates the scenario with the remaining items
-     * @return the remaining items
      */
-    <T> List<T> fewest(List<T> all, Function<List<T>, Candidate> candidate) {
-        if (all.isEmpty() || take(candidate.apply(List.of()))) {
-            return List.of();
+    <T> void removeUnneeded(List<T> all, Function<List<T>, Candidate> candidate) {
+        if (all.isEmpty() || adoptIfFailing(candidate.apply(List.of()))) {
+            return;
         }
         List<T> items = all;
         int size = all.size();
@@ -146,23 +166,12 @@ final class Trying {
             before = items.size();
             items = thinned(items, size, candidate);
         } while ((size > 1 || items.size() < before) && items.size() > 1 && !over());
-        return items;
     }
 
     /** Removes as many faults as possible. */
-    void fewestFaults() {
+    void removeUnneededFaults() {
         Candidate whole = smallest;
-        List<Integer> all =
-                IntStream.rangeClosed(1, whole.frame().size("faults")).boxed().toList();
-        fewest(all, kept -> without(whole, all, kept));
-    }
-
-    private static Candidate without(Candidate whole, List<Integer> all, List<Integer> kept) {
-        Candidate rest = whole;
-        for (int fault : all.reversed()) {
-            rest = kept.contains(fault) ? rest : rest.without("faults." + fault);
-        }
-        return kept.isEmpty() ? rest.without("faults") : rest;
+        removeUnneeded(whole.faults(), whole::withFaults);
     }
 
     /** Goes through the list once, and removes each stretch of this size that is not needed. */
@@ -176,12 +185,12 @@ final class Trying {
                 rest.addAll(items.subList(Math.min(items.size(), i + size), items.size()));
                 fewer.add(rest);
             }
-            int found = first(fewer.stream().map(candidate).toList());
-            if (found < 0) {
+            OptionalInt adopted = runUntil(fewer.stream().map(candidate).toList(), this::adopt);
+            if (adopted.isEmpty()) {
                 return items;
             }
-            items = fewer.get(found);
-            from += found * size;
+            items = fewer.get(adopted.getAsInt());
+            from += adopted.getAsInt() * size;
         }
         return items;
     }
