@@ -14,8 +14,10 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Known;
 import dev.anachron.report.Lead;
+import dev.anachron.report.Proof;
 import dev.anachron.report.RerunSentences;
 import dev.anachron.report.SimilarViolations;
+import dev.anachron.report.Stories;
 import dev.anachron.report.Subject;
 import dev.anachron.report.TwoHolders;
 import dev.anachron.report.VariantSummary;
@@ -31,7 +33,7 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
 
     /** The claims of the finding's story, without those clock errors that the reruns do not blame. */
     private Claims story(Finding finding, RerunSentences reruns) {
-        List<Claim> claims = judged.stories().claims(finding);
+        List<Claim> claims = new Stories(judged).claims(finding);
         return new Claims(claims.stream()
                 .filter(claim ->
                         !(claim instanceof ClockError clock) || reruns.mayBlameClock(clock.node()))
@@ -87,7 +89,7 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
                 || reruns.oneFaultExplainsAll()) {
             return "";
         }
-        boolean oldest = judged.proof(finding)
+        boolean oldest = new Proof(judged, finding)
                 .wrong()
                 .equals(SimilarViolations.oldestRead(judged.dossier()));
         return oldest ? "Cause of the stalest read: " : "Cause of one stale read: ";

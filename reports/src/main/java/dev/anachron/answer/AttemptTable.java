@@ -6,6 +6,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.report.ElectionAttempt;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.StagedElections;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ record AttemptTable(Report report) {
         Map<List<ElectionAttempt>, String> firstVariantWith = new HashMap<>();
         for (Judged judged : report.variants()) {
             Cell name = RunTable.name(judged, report);
-            List<ElectionAttempt> attempts = ElectionAttempt.of(judged);
+            List<ElectionAttempt> attempts = StagedElections.attempts(judged);
             String earlierVariant = attempts.isEmpty()
                     ? null
                     : firstVariantWith.putIfAbsent(attempts, judged.name());

@@ -14,7 +14,9 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Known;
 import dev.anachron.report.Report;
+import dev.anachron.report.ShownFinding;
 import dev.anachron.report.Texts;
+import dev.anachron.report.Vacuity;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Sentence.Blank;
@@ -90,7 +92,7 @@ public record AuthorTemplates(Report report) {
 
     /** Whether this run confirms the author's words: it met its expectations, and really tested them. */
     public static boolean bearsOut(Judged judged) {
-        return judged.met() && judged.vacuity().isRealTest();
+        return judged.met() && new Vacuity(judged).isRealTest();
     }
 
     /** The run of a variant. The scenario as written is the variant without changes. */
@@ -148,7 +150,7 @@ public record AuthorTemplates(Report report) {
     }
 
     private static Optional<String> party(Judged judged, String role) {
-        Optional<Operation> wrong = Focus.of(judged).map(Focus::wrong);
+        Optional<Operation> wrong = ShownFinding.focus(judged).map(Focus::wrong);
         return role.equals(Sentence.CLIENT)
                 ? wrong.map(operation -> operation.client().owner().name())
                 : wrong.map(Operation::servedBy).map(node -> node.name());

@@ -6,15 +6,16 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Failure;
 import dev.anachron.report.Findings;
-import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Known;
 import dev.anachron.report.LongestOutage;
+import dev.anachron.report.NamedHarms;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.Subject;
+import dev.anachron.report.Vacuity;
 import dev.anachron.report.VariantSummary;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Relation;
@@ -70,7 +71,7 @@ public record CountedFailure(String name, String noun, String clause, State stat
         Optional<String> askedFailure =
                 variant.wrong() ? Optional.of(nameIn(judged, variant.subject())) : Optional.empty();
         Optional<String> other = VariantWords.otherHarm(
-                        Harm.named(judged), variant.subject(), variant.status(), Prices.NONE)
+                        NamedHarms.of(judged), variant.subject(), variant.status(), Prices.NONE)
                 .filter(harm -> !harm.is(Known.OUTAGE))
                 .map(Subject::key);
         return Stream.concat(askedFailure.stream(), other.stream()).distinct().toList();
@@ -168,8 +169,8 @@ public record CountedFailure(String name, String noun, String clause, State stat
     /** The state of a failure that did not happen. A run whose faults are known to have had no effect tests nothing. */
     private static State stateIfAbsent(Judged judged, boolean tested) {
         return tested
-                        && (!judged.vacuity().undisturbed()
-                                || judged.vacuity().reasons().isEmpty())
+                        && (!new Vacuity(judged).undisturbed()
+                                || new Vacuity(judged).reasons().isEmpty())
                 ? State.KEPT
                 : State.UNTESTED;
     }

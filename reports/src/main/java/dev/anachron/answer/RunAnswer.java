@@ -6,6 +6,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.history.Operation;
+import dev.anachron.report.ComparedSubject;
 import dev.anachron.report.ElectionAttempt;
 import dev.anachron.report.ElectionWinners;
 import dev.anachron.report.Findings;
@@ -15,9 +16,9 @@ import dev.anachron.report.Known;
 import dev.anachron.report.Lead;
 import dev.anachron.report.Report;
 import dev.anachron.report.SetUpLine;
+import dev.anachron.report.StagedElections;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Subject;
-import dev.anachron.report.Subjects;
 import dev.anachron.report.Texts;
 import dev.anachron.report.VariantSummary;
 
@@ -50,7 +51,7 @@ final class RunAnswer {
         // The winners of all variants of a staged election share a sentence.
         Optional<Outcome> contrast = tables.contrast(tables.outcomes(), mainOutcome)
                 .filter(_ -> shown.lead() != Lead.ATTEMPTS);
-        boolean isAboutCost = Subjects.shown(report, report.main()).status() == Status.UNKNOWN;
+        boolean isAboutCost = ComparedSubject.shown(report, report.main()).status() == Status.UNKNOWN;
         VariantWords main = words(
                 mainOutcome,
                 new AnswerCauses(report.main(), shown).text(),
@@ -83,7 +84,7 @@ final class RunAnswer {
 
     private VariantWords words(Outcome outcome, String cause, Prices prices) {
         Judged judged = judged(outcome);
-        VariantSummary shown = Subjects.shown(report, judged);
+        VariantSummary shown = ComparedSubject.shown(report, judged);
         Optional<Subject> harm = VariantWords.otherHarm(
                 outcome.harmsBeyond(mainOutcome), shown.subject(), shown.status(), prices);
         String other = harm.map(subject -> ResultSentences.clause(judged, subject))
@@ -120,7 +121,7 @@ final class RunAnswer {
     private List<String> resultClauses(Judged judged, VariantSummary shown, boolean isMain) {
         List<String> clauses = new ArrayList<>();
         boolean staged = shown.lead() == Lead.ATTEMPTS || shown.lead() == Lead.LAST_STEP;
-        if (staged && ElectionAttempt.areStaged(judged)) {
+        if (staged && StagedElections.areStaged(judged)) {
             clauses.addAll(attempts(judged));
         }
         if (staged && !Steps.operations(judged).isEmpty()) {
@@ -168,7 +169,7 @@ final class RunAnswer {
         if (!opening.isEmpty() && !change.isEmpty()) {
             opening += " with your change (" + ControlCharacters.escaped(change) + ")";
         }
-        List<ElectionAttempt> attempts = ElectionAttempt.of(judged);
+        List<ElectionAttempt> attempts = StagedElections.attempts(judged);
         Predicate<String> keepsCase = text -> text.equals(words.cause())
                 || attempts.stream()
                         .anyMatch(attempt -> text.startsWith(attempt.candidate().name() + " "));

@@ -11,6 +11,7 @@ import dev.anachron.explain.text.Narrator;
 import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.RerunSentences;
+import dev.anachron.report.Stories;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,9 +24,9 @@ import java.util.stream.Stream;
  */
 public record ShortStory(String heading, List<Evidence> steps, String reruns) {
     public static ShortStory of(Judged judged, Focus focus) {
-        Claims all = new Claims(judged.stories().claims(focus.finding()));
+        Claims all = new Claims(new Stories(judged).claims(focus.finding()));
         if (all.list().isEmpty()) {
-            return new ShortStory(focus.heading(judged), focus.steps(judged), "");
+            return new ShortStory(focus.heading(judged), new Stories(judged).stepsOrEvidence(focus.finding()), "");
         }
         boolean endsWithVerdict = Stream.of(
                                 Conclusion.Stale.class,

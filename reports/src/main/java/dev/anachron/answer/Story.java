@@ -6,6 +6,7 @@ import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
+import dev.anachron.report.Stories;
 import dev.anachron.report.Texts;
 import dev.anachron.report.VariantSummary;
 
@@ -29,7 +30,7 @@ public record Story(String title, String heading, List<Evidence> steps) {
                 .map(focus -> new Story(
                         title(focus, judged, summary.variant(judged)),
                         focus.heading(judged),
-                        focus.steps(judged)));
+                        new Stories(judged).stepsOrEvidence(focus.finding())));
     }
 
     private static String title(Focus focus, Judged judged, VariantSummary shown) {

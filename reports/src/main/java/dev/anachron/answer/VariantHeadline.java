@@ -6,7 +6,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.comparison.Outcome;
-import dev.anachron.report.ElectionAttempt;
+import dev.anachron.report.ComparedSubject;
 import dev.anachron.report.ElectionWinners;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
@@ -15,14 +15,17 @@ import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Known;
 import dev.anachron.report.Lead;
 import dev.anachron.report.LongestOutage;
+import dev.anachron.report.MeasureText;
+import dev.anachron.report.NamedHarms;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
+import dev.anachron.report.StagedElections;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Subject;
-import dev.anachron.report.Subjects;
 import dev.anachron.report.Texts;
 import dev.anachron.report.UnmeasuredTime;
 import dev.anachron.report.UnspreadWrites;
+import dev.anachron.report.Vacuity;
 import dev.anachron.report.VariantSummary;
 
 import java.util.List;
@@ -89,7 +92,7 @@ public record VariantHeadline(String value, String what, String but, String styl
 
     /** The headline of a card, which has the same subject as the other cards of its report. */
     public static VariantHeadline ofCard(Judged judged, Report report) {
-        return of(judged, Subjects.shown(report, judged));
+        return of(judged, ComparedSubject.shown(report, judged));
     }
 
     public static VariantHeadline of(Judged judged, RunSummary summary) {
@@ -107,11 +110,11 @@ public record VariantHeadline(String value, String what, String but, String styl
             case SUBJECT, OUTAGE -> result(judged, subject);
         };
         Optional<Subject> harm =
-                VariantWords.otherHarm(Harm.named(judged), subject, shown.status(), Prices.NONE);
+                VariantWords.otherHarm(NamedHarms.of(judged), subject, shown.status(), Prices.NONE);
         String but = Texts.joined(
                 " and ",
                 harm.map(otherHarm -> otherHarm.is(Known.OUTAGE)
-                                ? "an outage of " + Findings.text(judged, otherHarm)
+                                ? "an outage of " + MeasureText.of(judged, otherHarm)
                                         + Outcome.whose(judged, otherHarm)
                                 : result(judged, otherHarm).brief())
                         .orElse(""),
@@ -139,7 +142,7 @@ public record VariantHeadline(String value, String what, String but, String styl
         }
         boolean tested = number.map(measurement -> !measurement.failures().areAll())
                 .orElse(subject.is(Known.PROMISES) || Harm.isKept(judged, subject));
-        return tested && judged.vacuity().isRealTest() ? GOOD : OPEN;
+        return tested && new Vacuity(judged).isRealTest() ? GOOD : OPEN;
     }
 
     /** A number with its noun and the failures that it leaves out, or else a clause. It has no style yet. */
@@ -168,9 +171,9 @@ public record VariantHeadline(String value, String what, String but, String styl
                 + UnspreadWrites.suffix(judged, subject)
                 + UnmeasuredTime.suffix(judged, subject)
                 + Outcome.whose(judged, subject)
-                + (subject.is(Known.ELECTIONS) && ElectionAttempt.areStaged(judged)
+                + (subject.is(Known.ELECTIONS) && StagedElections.areStaged(judged)
                         ? ": " + new ElectionWinners(judged).text()
                         : "");
-        return new VariantHeadline(Findings.text(judged, subject), noun, leftOut.orElse(""), "");
+        return new VariantHeadline(MeasureText.of(judged, subject), noun, leftOut.orElse(""), "");
     }
 }

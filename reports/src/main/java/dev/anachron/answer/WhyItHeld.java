@@ -24,6 +24,7 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Proof;
 import dev.anachron.report.Replies;
 import dev.anachron.report.Report;
 import dev.anachron.report.ShownRequests;
@@ -114,7 +115,7 @@ public final class WhyItHeld {
         if (mainFailure == null || !judged.hasTransactions()) {
             return false;
         }
-        Violation violation = report.main().proof(mainFailure.finding()).violation();
+        Violation violation = new Proof(report.main(), mainFailure.finding()).violation();
         return violation instanceof Violation.Conflict
                 || violation == Violation.Plain.MISSING_MONEY;
     }

@@ -15,6 +15,7 @@ import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
 import dev.anachron.report.LongestOutage;
+import dev.anachron.report.NamedHarms;
 import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Subject;
 import dev.anachron.report.Texts;
@@ -91,7 +92,7 @@ public record Outcome(
                                 finding.status() == Status.INVALID ? 1 : 0,
                                 finding.status() == Status.UNKNOWN ? 1 : 0,
                                 finding.verdict().tested())));
-        List<Subject> harms = Harm.named(judged);
+        List<Subject> harms = NamedHarms.of(judged);
         Map<Subject, Amount> numbers = new LinkedHashMap<>();
         Stream.of(asked, USUAL, harms)
                 .flatMap(List::stream)

@@ -4,14 +4,13 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.comparison.Outcome.Verdicts;
 import dev.anachron.comparison.Row.Setting;
 import dev.anachron.report.BrokenPromises;
+import dev.anachron.report.ComparedSubject;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
 import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Report;
-import dev.anachron.report.Steps;
 import dev.anachron.report.Subject;
-import dev.anachron.report.Subjects;
 import dev.anachron.scenario.Scenario;
 
 import java.util.Comparator;
@@ -81,7 +80,7 @@ public record ResultTables(
                         report,
                         variants,
                         judged ->
-                                OfferedLoad.hasWorkload(judged) || !Steps.isShort(judged.setup())),
+                                OfferedLoad.hasWorkload(judged) || !OfferedLoad.hasShortScript(judged.setup())),
                 IntStream.range(0, variants.size())
                         .mapToObj(i -> Outcome.of(setting(variants, i), variants.get(i), asked))
                         .toList(),
@@ -117,9 +116,9 @@ public record ResultTables(
     /** The subjects to show, the main one first. Availability, a mean over clients, is added only if a variant has an expectation for it. */
     private static List<Subject> asked(Report report) {
         return Stream.of(
-                        Stream.of(Subjects.compared(report)),
+                        Stream.of(ComparedSubject.of(report)),
                         report.variants().stream()
-                                .map(variant -> Subjects.shown(report, variant).subject()),
+                                .map(variant -> ComparedSubject.shown(report, variant).subject()),
                         Stream.<Subject>of(Known.AVAILABILITY)
                                 .filter(name -> report.variants().stream()
                                         .anyMatch(

@@ -14,6 +14,7 @@ import dev.anachron.player.RecordingWindows;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Proof;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Texts;
 import dev.anachron.report.messages.SlideContent;
@@ -138,7 +139,7 @@ public final class HighlightSelector {
         return judged.findings().stream()
                 .filter(Findings::isProven)
                 .map(finding -> new Moment(
-                        judged.proof(finding).brokenNanos(),
+                        new Proof(judged, finding).brokenNanos(),
                         "violation",
                         finding.checker() + ": "
                                 + Texts.closed(finding.verdict().reason())))

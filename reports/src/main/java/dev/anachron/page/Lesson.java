@@ -17,6 +17,8 @@ import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Known;
+import dev.anachron.report.Proof;
+import dev.anachron.report.Stories;
 import dev.anachron.report.Texts;
 import dev.anachron.scenario.Told;
 import java.util.Comparator;
@@ -200,13 +202,13 @@ public record Lesson(List<Question> questions) {
 
     /** The end of the story of a broken promise, or this moment if it is later. */
     private static long endOfViolation(Judged judged, Finding finding, long atNanos) {
-        long lastClaimNanos = judged.stories().claims(finding).stream()
+        long lastClaimNanos = new Stories(judged).claims(finding).stream()
                 .filter(claim -> !claim.isBesideStory())
                 .mapToLong(Claim::atNanos)
                 .max()
                 .orElse(0);
         long last =
-                Math.max(atNanos, Math.max(lastClaimNanos, judged.proof(finding).brokenNanos()));
+                Math.max(atNanos, Math.max(lastClaimNanos, new Proof(judged, finding).brokenNanos()));
         return Math.min(last, Math.max(atNanos, judged.simulatedNanos()));
     }
 

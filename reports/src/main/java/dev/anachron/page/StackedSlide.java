@@ -12,13 +12,14 @@ import dev.anachron.picture.model.Style;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.story.StoryPair;
+import dev.anachron.report.ComparedSubject;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.report.MeasureText;
 import dev.anachron.report.Report;
 import dev.anachron.report.Rivals;
 import dev.anachron.report.SetUpLine;
 import dev.anachron.report.Subject;
-import dev.anachron.report.Subjects;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -49,9 +50,9 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
     private static HalfHeading heading(
             Report report, Judged judged, Judged other, Subject subject) {
         HalfHeading card = HalfHeading.of(report, judged, other);
-        return !subject.isOfWholeRun() || subject.equals(Subjects.compared(report))
+        return !subject.isOfWholeRun() || subject.equals(ComparedSubject.of(report))
                 ? card
-                : card.withOutcome(Findings.text(judged, subject) + " "
+                : card.withOutcome(MeasureText.of(judged, subject) + " "
                         + MeasureWords.of(subject.key()).after(Findings.number(judged, subject))
                         + ".");
     }

@@ -6,6 +6,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
 import dev.anachron.report.Texts;
+import dev.anachron.report.Vacuity;
 import dev.anachron.scenario.Expectation.Written;
 
 import java.util.List;
@@ -61,7 +62,7 @@ public record VariantRow(
                 judged.name(),
                 story,
                 judged.variant().changes(),
-                judged.vacuity().reasons(),
+                new Vacuity(judged).reasons(),
                 judged.expectations().stream().map(met -> expected(judged, met)).toList(),
                 mark,
                 !Double.isNaN(Findings.number(judged, Known.ABORTS)));
@@ -76,7 +77,7 @@ public record VariantRow(
     }
 
     private static Expected expected(Judged judged, Judged.Met met) {
-        boolean idle = judged.vacuity().idle(met);
+        boolean idle = new Vacuity(judged).idle(met);
         return new Expected(
                 !met.refuted(),
                 (met.met() && !idle) || met.refuted()

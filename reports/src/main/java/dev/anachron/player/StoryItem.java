@@ -5,8 +5,8 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
 import dev.anachron.player.NodeStates.Holding;
-import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
+import dev.anachron.report.ShownFinding;
 
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public record StoryItem(String key, Value item) {
 
     /** The item of the error, or else the first item in the story. */
     static Optional<StoryItem> of(Judged judged, List<Film.Sentence> story) {
-        Stream<Operation> ofError = Focus.of(judged).stream()
+        Stream<Operation> ofError = ShownFinding.focus(judged).stream()
                 .flatMap(focus -> Stream.concat(
                         Stream.ofNullable(focus.wrong()), Stream.ofNullable(focus.missed())));
         Stream<Operation> inStory = story.stream()

@@ -30,7 +30,7 @@ public final class ElectionWinners {
     public String text() {
         if (attempts.isEmpty()) {
             return "no server stood for election"
-                    + (ElectionAttempt.hasGivenLogs(judged)
+                    + (StagedElections.hasGivenLogs(judged)
                             ? ", and whether the given logs can arise is not checked"
                             : "");
         }
@@ -86,7 +86,7 @@ public final class ElectionWinners {
         List<String> withoutWinner = new ArrayList<>();
         List<String> longerClauses = new ArrayList<>();
         for (Judged forced :
-                variants.stream().filter(ElectionAttempt::areForced).toList()) {
+                variants.stream().filter(StagedElections::areForced).toList()) {
             String variant = forced.name();
             String quoted = "‘" + variant + "’";
             ElectionWinners ofVariant = new ElectionWinners(forced);

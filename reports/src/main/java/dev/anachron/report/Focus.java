@@ -6,7 +6,6 @@ import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged.Finding;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +22,6 @@ public record Focus(
         @Nullable Operation missed,
         long atNanos) {
 
-    /** The decisive moment; empty if every promise was kept, or if no proof has a time. */
-    public static Optional<Focus> of(Judged judged) {
-        return judged.shown().map(finding -> of(finding, judged));
-    }
-
     /** Whether the focus is about a measure, not about a promise. */
     public boolean isNumber(Judged judged) {
         return Findings.measured(judged, finding.checker()).isPresent();
@@ -39,8 +33,8 @@ public record Focus(
     }
 
     public static Focus of(Finding finding, Judged judged) {
-        Operation wrong = judged.proof(finding).wrong().orElse(null);
-        Operation missed = judged.proof(finding).violation().counterpart().orElse(null);
+        Operation wrong = new Proof(judged, finding).wrong().orElse(null);
+        Operation missed = new Proof(judged, finding).violation().counterpart().orElse(null);
         List<Evidence> evidence = finding.verdict().evidence();
         long firstNanos = evidence.isEmpty() ? 0 : evidence.getFirst().atNanos();
         return new Focus(finding, wrong, missed, wrong == null ? firstNanos : wrong.invokedNanos());
@@ -52,12 +46,6 @@ public record Focus(
      */
     public boolean inverted() {
         return wrong != null && wrong.isRead() && missed != null && missed.isRead();
-    }
-
-    /** The steps of the story; the evidence if there is none. */
-    public List<Evidence> steps(Judged judged) {
-        List<Evidence> steps = judged.stories().steps(finding);
-        return steps.isEmpty() ? finding.verdict().evidence() : steps;
     }
 
     /** The verdict in one line. A promise is named first; the verdict on a number already names its measure. */

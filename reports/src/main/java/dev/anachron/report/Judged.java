@@ -139,7 +139,7 @@ public record Judged(
     /**
      * An expectation and the result.
      *
-     * @param met whether the result fits the demand; {@link Vacuity#idle} tells whether that counts
+     * @param met whether the result fits the demand; {@code Vacuity.idle} tells whether that counts
      * @param measured the result in a few words: {@code violated}, {@code 37}
      * @param unmeasured why the run does not settle the expectation; mostly empty
      */
@@ -172,9 +172,9 @@ public record Judged(
             @Nullable Blame blame,
             Odds odds,
             Map<String, Causes> needs,
-            WithstoodFaults.Result comparison) {
+            FaultComparison comparison) {
         static final OtherRuns NONE =
-                new OtherRuns(null, Odds.UNKNOWN, Map.of(), WithstoodFaults.Result.NONE);
+                new OtherRuns(null, Odds.UNKNOWN, Map.of(), FaultComparison.NONE);
     }
 
     public @Nullable Blame blame() {
@@ -218,11 +218,11 @@ public record Judged(
 
     /** Whether faults that had no effect here harmed another variant. */
     public boolean withstood() {
-        return others.comparison == WithstoodFaults.Result.WITHSTOOD;
+        return others.comparison == FaultComparison.WITHSTOOD;
     }
 
     /** This result after a comparison with other variants. */
-    public Judged compared(WithstoodFaults.Result result) {
+    public Judged compared(FaultComparison result) {
         return with(new OtherRuns(blame(), odds(), others.needs, result));
     }
 
@@ -248,11 +248,19 @@ public record Judged(
 
     /** The names of the violated promises, in the order of the catalogue. */
     public List<String> brokenPromises() {
-        return Findings.names(findings, Verdict.Status.INVALID);
+        return findings.stream()
+                .filter(finding -> finding.verdict().status() == Verdict.Status.INVALID)
+                .map(Finding::checker)
+                .toList();
     }
 
     public Setup setup() {
         return variant.setup();
+    }
+
+    /** The subject that the author of the variant names; its key is empty if there is none. */
+    public Subject asked() {
+        return Subject.named(setup().measuring().about());
     }
 
     public List<Operation> operations() {
@@ -263,36 +271,9 @@ public record Judged(
         return dossier.timeline();
     }
 
-    public Stories stories() {
-        return new Stories(this);
-    }
-
-    public Proof proof(Finding finding) {
-        return new Proof(this, finding);
-    }
-
-    public Vacuity vacuity() {
-        return new Vacuity(this);
-    }
-
-    /** The finding that terminal, page and slides show. */
-    public Optional<Finding> shown() {
-        return Optional.ofNullable(selected).or(this::mostTelling);
-    }
-
     /** This result with the runs without some faults. */
     public Judged with(Map<String, Causes> found) {
         return with(new OtherRuns(blame(), odds(), found, others.comparison));
-    }
-
-    /**
-     * The broken promises about numbers, such as {@code unavailable-for: "< 4s"}, that the
-     * variant's expectations mention. The name of the measure replaces that of a checker.
-     */
-    public List<Finding> limits() {
-        return Limits.of(variant.expectations()).stream()
-                .flatMap(limit -> Limits.broken(this, limit).stream())
-                .toList();
     }
 
     /** Whether the finding refutes an expectation of the variant. */
@@ -327,19 +308,6 @@ public record Judged(
                         && Subject.of(e).equals(promise));
     }
 
-    /** The main violation: the first that the table of the run lists. */
-    public Optional<Finding> mostTelling() {
-        return violations().stream().findFirst();
-    }
-
-    /** The broken promises and exceeded limits, ranked for the finding that is shown. */
-    List<Finding> violations() {
-        String about = variant.setup().measuring().about();
-        return ViolationRanking.of(
-                this,
-                selected == null || !about.isEmpty() ? Subject.named(about) : selected.subject());
-    }
-
     /** Every verdict by the name of its checker, in alphabetical order. */
     public SortedMap<String, Verdict> verdicts() {
         SortedMap<String, Verdict> verdicts = new TreeMap<>();
@@ -354,7 +322,9 @@ public record Judged(
 
     /** The verdict of a checker in the catalogue. */
     public Verdict verdict(String checker) {
-        return Findings.named(this, checker)
+        return findings.stream()
+                .filter(finding -> finding.checker().equals(checker))
+                .findFirst()
                 .map(Finding::verdict)
                 .orElseThrow(() -> new IllegalArgumentException("no verdict on " + checker));
     }
@@ -366,7 +336,9 @@ public record Judged(
 
     /** The result of a measure in the catalogue. */
     public Measured measured(String measure) {
-        return Findings.measured(this, measure)
+        return measures.stream()
+                .filter(measured -> measured.measure().equals(measure))
+                .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no measure " + measure));
     }
 }

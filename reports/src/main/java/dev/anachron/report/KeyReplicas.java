@@ -28,7 +28,7 @@ public final class KeyReplicas {
     static Stream<String> sentences(Judged judged, @Nullable Finding shownFinding) {
         Optional<Operation> wrong = shownFinding == null
                 ? Optional.empty()
-                : judged.proof(shownFinding).wrong();
+                : new Proof(judged, shownFinding).wrong();
         int nodes = judged.setup().cluster().nodes().size();
         return Stream.concat(wrong.stream(), Steps.operations(judged).stream())
                 .map(operation -> operation.command().key())

@@ -83,6 +83,16 @@ public final class Limits {
                 .toList();
     }
 
+    /**
+     * The broken promises about numbers, such as {@code unavailable-for: "< 4s"}, that the
+     * variant's expectations mention. The name of the measure replaces that of a checker.
+     */
+    public static List<Finding> brokenIn(Judged judged) {
+        return of(judged.variant().expectations()).stream()
+                .flatMap(limit -> broken(judged, limit).stream())
+                .toList();
+    }
+
     /** The finding of a limit that the run exceeds. */
     static Optional<Finding> broken(Judged judged, Limit limit) {
         String name = limit.measure().name();

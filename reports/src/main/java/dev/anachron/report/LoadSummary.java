@@ -22,7 +22,7 @@ public final class LoadSummary {
     /** {@code 800 offered, 356 skipped, 444 answered from 2 s to 3 s}. */
     public static String requests(Judged judged) {
         return RequestCount.text(judged.dossier())
-                + LoadNotices.window(judged).map(time -> ", " + time).orElse("");
+                + UnmeasuredTime.windowText(judged).map(time -> ", " + time).orElse("");
     }
 
     /** Throughput and utilisation in one line; empty for a run without a workload, and for the first trials of a probe. */

@@ -23,7 +23,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
         return IntStream.concat(IntStream.of(usual), IntStream.range(0, rows.size()))
                 .filter(i -> rows.get(i).map(TopicTable.Row::story).isPresent()
                         && run(i).refuted()
-                        && run(i).violations().stream().anyMatch(run(i)::isUnmet))
+                        && ViolationRanking.of(run(i)).stream().anyMatch(run(i)::isUnmet))
                 .findFirst()
                 .orElse(usual);
     }

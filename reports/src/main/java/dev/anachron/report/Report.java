@@ -30,7 +30,7 @@ public record Report(
         List<String> sets,
         List<JarChecksum> jars,
         RunSummary summary,
-        Derived derived) {
+        Derived<Report> derived) {
 
     public Report {
         variants = summary.applyTo(variants);
@@ -65,7 +65,7 @@ public record Report(
                 sets,
                 jars,
                 summary,
-                new Derived());
+                new Derived<>());
     }
 
     /** The variant that story, answer and first picture are about. */
@@ -81,6 +81,6 @@ public record Report(
     public boolean met() {
         return variants.stream()
                 .allMatch(judged ->
-                        !judged.refuted() && judged.vacuity().untested().isEmpty());
+                        !judged.refuted() && new Vacuity(judged).untested().isEmpty());
     }
 }

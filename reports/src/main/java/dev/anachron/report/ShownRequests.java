@@ -158,7 +158,7 @@ public final class ShownRequests {
 
     /** The request that waited longest during the outage or slow answer of a finding; empty for other findings. */
     public static Optional<Operation> waiting(Judged judged, Finding finding) {
-        if (!(judged.proof(finding).violation() instanceof Violation.Outage wait)) {
+        if (!(new Proof(judged, finding).violation() instanceof Violation.Outage wait)) {
             return Optional.empty();
         }
         ToLongFunction<Operation> waited = operation ->

@@ -47,7 +47,7 @@ public record Stories(Judged judged) {
                 .toList();
         // Without expectations, the page is about whatever broke.
         return told.isEmpty() && judged.expectations().isEmpty()
-                ? judged.mostTelling().stream().toList()
+                ? ViolationRanking.mostTelling(judged).stream().toList()
                 : told;
     }
 
@@ -60,7 +60,7 @@ public record Stories(Judged judged) {
                         || IsolationChecker.judges(judged.history()));
     }
 
-    /** Lists the {@link Judged#limits} with a story. An expected number has none if a broken promise explains the run. */
+    /** Lists the {@link Limits#brokenIn} with a story. An expected number has none if a broken promise explains the run. */
     public List<Finding> unanswered() {
         boolean told = judged.findings().stream().anyMatch(this::explains);
         // A variant that fails tells all these stories, so the story behind its answer must be
@@ -68,11 +68,11 @@ public record Stories(Judged judged) {
         Stream<Finding> asked = Stream.ofNullable(judged.selected())
                 .filter(finding -> judged.refuted()
                         && !judged.findings().contains(finding)
-                        && finding.subject().equals(Subject.askedIn(judged)))
+                        && finding.subject().equals(judged.asked()))
                 .filter(finding -> !judged.variant().expects(finding.checker()));
         return Stream.concat(
                         asked,
-                        judged.limits().stream()
+                        Limits.brokenIn(judged).stream()
                                 .filter(finding -> isAlwaysTold(finding)
                                         || ((judged.isUnmet(finding) || !(told || isQuick(finding)))
                                                 && hasStory(finding))))
@@ -87,7 +87,7 @@ public record Stories(Judged judged) {
 
     private boolean isAlwaysTold(Finding limit) {
         return limit.subject().is(Known.EMPTY_READS, Known.BELATED_WRITES)
-                || (judged.isUnmet(limit) && !judged.proof(limit).operations().isEmpty())
+                || (judged.isUnmet(limit) && !new Proof(judged, limit).operations().isEmpty())
                 || (limit.subject().isOfWaits()
                         && Waits.hasStory(limit.checker(), judged.dossier()));
     }
@@ -100,7 +100,7 @@ public record Stories(Judged judged) {
     /** A number as a finding, whether or not it exceeds a limit; empty if it has no story. */
     public Optional<Finding> explainedNumber(Subject subject) {
 
-        return Lists.first(judged.limits(), limit -> limit.subject().equals(subject))
+        return Lists.first(Limits.brokenIn(judged), limit -> limit.subject().equals(subject))
                 .or(() -> Measures.named(subject.key())
                         .flatMap(measure -> Limits.broken(judged, zeroLimit(measure, subject))))
                 .filter(this::hasStory);
@@ -116,7 +116,7 @@ public record Stories(Judged judged) {
         return explains(finding)
                 ? LargestBreach.of(
                                 finding.verdict(),
-                                judged.proof(finding).violation(),
+                                new Proof(judged, finding).violation(),
                                 judged.dossier())
                         .map(new Narrator(judged.dossier())::sentence)
                 : Optional.empty();
@@ -135,11 +135,17 @@ public record Stories(Judged judged) {
         return Lists.concat(steps, List.of(last));
     }
 
+    /** The steps of the story; the evidence if there is none. */
+    public List<Verdict.Evidence> stepsOrEvidence(Finding finding) {
+        List<Verdict.Evidence> steps = steps(finding);
+        return steps.isEmpty() ? finding.verdict().evidence() : steps;
+    }
+
     /** The events of a coordination service's clients, or of logical clocks, as sentences; empty for other runs, and if a finding's story has them. */
     public List<Verdict.Evidence> chronicle() {
         if (explained().stream()
                 .anyMatch(finding -> Explanation.isAboutSessions(
-                        judged.proof(finding).violation(), judged.dossier()))) {
+                        new Proof(judged, finding).violation(), judged.dossier()))) {
             return List.of();
         }
         List<Verdict.Evidence> clockSteps = ClockSteps.of(judged.dossier());

@@ -8,10 +8,19 @@ import dev.anachron.check.words.MeasureWords;
 import dev.anachron.scenario.Expectation;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** A promise or measure that a question, a finding or a harm is about. Only this type looks into their names. */
 public sealed interface Subject permits Known, Subject.Other {
+    /** The five properties of the Raft paper (Figure 3), by the names of their checkers. */
+    List<String> RAFT_SAFETY = List.of(
+            "election-safety",
+            "leader-append-only",
+            "log-matching",
+            "leader-completeness",
+            "state-machine-safety");
+
     /** The name in scenarios and stored results. */
     String key();
 
@@ -24,11 +33,6 @@ public sealed interface Subject permits Known, Subject.Other {
 
     static Subject of(Expectation expectation) {
         return named(expectation.subject());
-    }
-
-    /** The subject that the author of a variant names; its key is empty if there is none. */
-    static Subject askedIn(Judged judged) {
-        return named(judged.setup().measuring().about());
     }
 
     /** Whether this subject is one of these. */
@@ -83,7 +87,7 @@ public sealed interface Subject permits Known, Subject.Other {
 
     /** Whether this subject is one of the five properties of the Raft paper. */
     default boolean isOfRaftSafety() {
-        return Findings.SAFETY.contains(key());
+        return RAFT_SAFETY.contains(key());
     }
 
     default boolean isOfAvailability() {

@@ -57,37 +57,15 @@ public final class Subjects {
                         met.refuted() && Subject.of(met.expectation()).is(Known.DIVERGED_FOR));
     }
 
-    /** The subject by which cards and knobs compare runs: the scenario's, or else the main variant's harm, or else a cost. */
-    public static Subject compared(Report report) {
-        RunSummary summary = report.summary();
-        if (!summary.subject().is(Known.OUTCOME)) {
-            return summary.subject();
+    /** The promises that a run broke, beginning with the violation that matters most for this subject. */
+    public static List<String> brokenPromises(Judged judged, Subject subject) {
+        List<String> violated = judged.brokenPromises();
+        if (violated.isEmpty()) {
+            return List.of();
         }
-        VariantSummary main = summary.variant(report.main());
-        if (main.wrong()) {
-            return main.subject();
-        }
-        if (main.lead() == Lead.LAST_STEP) {
-            return Known.OUTCOME;
-        }
-        if (report.variants().stream()
-                .anyMatch(variant -> LongestOutage.of(variant).isPresent())) {
-            return Known.OUTAGE;
-        }
-        return Stream.of("latency.read.p50", "latency.write.p50")
-                .map(Subject::named)
-                .filter(name -> report.variants().stream()
-                        .noneMatch(variant -> Double.isNaN(Findings.number(variant, name))))
-                .findFirst()
-                .orElse(Known.OUTCOME);
-    }
-
-    /** A variant with the subject by which it is compared with the others. */
-    public static VariantSummary shown(Report report, Judged judged) {
-        VariantSummary variantSummary = report.summary().variant(judged);
-        return report.summary().subject().is(Known.OUTCOME)
-                ? variantSummary.about(compared(report), judged)
-                : variantSummary;
+        List<Finding> ranked = ViolationRanking.ofPromises(judged, in(judged, subject));
+        Stream<String> first = ranked.stream().limit(1).map(Finding::checker);
+        return Stream.concat(first, BrokenPromises.named(violated).stream()).distinct().toList();
     }
 
     /** Whether the run has the error that the subject names; unknown for a cost, such as a latency. */

@@ -1,6 +1,7 @@
 package dev.anachron.report;
 
 import dev.anachron.base.Interval;
+import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.Outage;
 import dev.anachron.check.measure.Outages;
@@ -12,20 +13,24 @@ import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Warns of faults and outages that the numbers leave out, since they lie outside the measuring window. A strike is the time in which a fault was active. */
+/** Finds the faults and outages that the numbers leave out, since they lie outside the measuring window. A strike is the time in which a fault was active. */
 public final class UnmeasuredTime {
-    private static final String CAME_EARLY =
-            " came before measuring began with the first leader. To count that time, set 'measure: { from: 0s }'.";
-
-    /** The warning of a sweep, whose runs differ in their faults. */
-    public static final String EARLY_FAULT = "A fault" + CAME_EARLY;
-
     private UnmeasuredTime() {}
+
+    /** {@code from 2 s to 10 s}; empty if the whole run is measured. */
+    public static Optional<String> windowText(Judged judged) {
+        Measuring measuring = judged.dossier().load().measuring();
+        Interval time = measuring.window().within(new Interval(0, judged.simulatedNanos()));
+        return measuring.hasWindow()
+                ? Optional.of("from " + SimTime.length(time.fromNanos()) + " to "
+                        + SimTime.length(time.toNanos()))
+                : Optional.empty();
+    }
 
     /** {@code (measured only from 2 s to 10 s)} after a space, if the window hides something of this measure; mostly empty. */
     public static String suffix(Judged judged, Subject measure) {
         boolean ofLeaders = measure.whole().is(Known.LEADER_CHANGES);
-        return LoadNotices.window(judged)
+        return windowText(judged)
                 .filter(_ -> ofLeaders || measure.whole().isOfAvailability())
                 .filter(_ -> cutsOutage(judged)
                         || unmeasuredStrikes(judged)
@@ -44,15 +49,6 @@ public final class UnmeasuredTime {
         return earlyFault(judged).isPresent();
     }
 
-    /** Warns of a fault before the first leader. The user chose no start, so nothing else would show that most of a fault is left out. */
-    static Optional<Warning> warning(Judged judged) {
-        return earlyFault(judged)
-                .map(strike -> Warning.besideAnswer(
-                        "The " + strike.began().description().type().noun() + " at "
-                                + SimTime.moment(strike.fromNanos()) + CAME_EARLY,
-                        EARLY_FAULT));
-    }
-
     /** Whether an outage lies partly within the window. */
     private static boolean cutsOutage(Judged judged) {
         Interval window = window(judged);
@@ -62,7 +58,8 @@ public final class UnmeasuredTime {
                         && outage.within(window).nanos() < outage.nanos());
     }
 
-    private static Optional<Span<FaultChanged>> earlyFault(Judged judged) {
+    /** The first strike for which {@link #hasEarlyFault} holds. */
+    static Optional<Span<FaultChanged>> earlyFault(Judged judged) {
         long fromNanos = window(judged).fromNanos();
         long endNanos = judged.dossier().endNanos();
         return unmeasuredStrikes(judged)

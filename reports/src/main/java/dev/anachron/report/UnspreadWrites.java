@@ -40,7 +40,7 @@ public final class UnspreadWrites {
         boolean asked = Stream.of(COUNTS, OF_ALL_REPLICAS, List.<Subject>of(Known.NOTHING_LOST))
                 .flatMap(List::stream)
                 .anyMatch(subject -> judged.variant().expects(subject.key())
-                        || Subject.askedIn(judged).equals(subject));
+                        || judged.asked().equals(subject));
         return asked && Losses.onlyUnspread(judged.dossier())
                 ? Optional.of(
                         new Warning(

@@ -29,7 +29,7 @@ public record Vacuity(Judged judged) {
 
     /** Names the faults that surprisingly had no effect; empty for none. If no fault had one, {@link #reasons} says so instead, unless another variant did not run. */
     public String inVain() {
-        if (judged.others().comparison() == WithstoodFaults.Result.OPEN) {
+        if (judged.others().comparison() == FaultComparison.OPEN) {
             return "the faults changed nothing in this variant (" + faults().all()
                     + "); run all variants to see whether they harm another";
         }
@@ -64,7 +64,7 @@ public record Vacuity(Judged judged) {
 
     /** Whether the run is known to be undisturbed. If other variants did not run, its design may instead have withstood the faults. */
     private boolean isUnchallenged() {
-        return undisturbed() && judged.others().comparison() != WithstoodFaults.Result.OPEN;
+        return undisturbed() && judged.others().comparison() != FaultComparison.OPEN;
     }
 
     /** Whether the run is known to be a real test. */

@@ -31,7 +31,7 @@ public record VariantSummary(
                 judged.name(),
                 table.subject(),
                 table.status(),
-                (finding == null ? judged : judged.showing(finding)).violations(),
+                ViolationRanking.of(finding == null ? judged : judged.showing(finding)),
                 finding,
                 row.violated(),
                 row.picture(),

@@ -4,10 +4,11 @@ import dev.anachron.report.Judged.Finding;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Orders the broken promises and exceeded limits of a run. The table lists the first one first, and {@code blame} examines it. */
-final class ViolationRanking {
+public final class ViolationRanking {
     /** The reasons to put a violation first, the strongest first. */
     private enum Reason {
         UNMET,
@@ -23,8 +24,20 @@ final class ViolationRanking {
 
     private ViolationRanking() {}
 
+    /** The main violation: the first that the table of the run lists. */
+    public static Optional<Finding> mostTelling(Judged judged) {
+        return of(judged).stream().findFirst();
+    }
+
+    /** The broken promises and exceeded limits, ranked for the finding that is shown. */
+    static List<Finding> of(Judged judged) {
+        Finding selected = judged.selected();
+        boolean asks = !judged.setup().measuring().about().isEmpty();
+        return of(judged, selected == null || asks ? judged.asked() : selected.subject());
+    }
+
     static List<Finding> of(Judged judged, Subject subject) {
-        return ranked(judged, subject, judged.limits());
+        return ranked(judged, subject, Limits.brokenIn(judged));
     }
 
     /** Leaves out the limits, whose examples take time to find. */

@@ -6,21 +6,7 @@ import java.util.List;
 
 /** Tells a good design from a run that tested nothing: a variant withstood its faults if they had no effect there, but harmed another variant. */
 public final class WithstoodFaults {
-    /** What a sweep keeps of a run whose result is {@link Result#OPEN}. */
-    public static final Warning WARNING = Warning.besideAnswer(
-            "The faults changed nothing. Run all variants to see whether they harm another.");
-
     private WithstoodFaults() {}
-
-    /** What the other variants show about faults that struck and had no effect. */
-    public enum Result {
-        /** There are no such faults, or they harmed no variant. */
-        NONE,
-        /** The faults harmed another variant. */
-        WITHSTOOD,
-        /** A variant that they may harm did not run. */
-        OPEN
-    }
 
     /** What the comparison needs of a run. A sweep keeps it after it has closed the trace. */
     public record Seen(
@@ -41,14 +27,14 @@ public final class WithstoodFaults {
         }
 
         /** @param partial whether some variants did not run */
-        public Result among(List<Seen> all, boolean partial) {
+        public FaultComparison among(List<Seen> all, boolean partial) {
             // A fault that found no target tested nothing.
             if (hadEffect || !hadTargets) {
-                return Result.NONE;
+                return FaultComparison.NONE;
             } else if (all.stream().anyMatch(this::wasSparedUnlike)) {
-                return Result.WITHSTOOD;
+                return FaultComparison.WITHSTOOD;
             }
-            return partial ? Result.OPEN : Result.NONE;
+            return partial ? FaultComparison.OPEN : FaultComparison.NONE;
         }
 
         private boolean wasSparedUnlike(Seen other) {

@@ -21,6 +21,7 @@ import dev.anachron.observation.FaultReport;
 import dev.anachron.observation.MessageCounts;
 import dev.anachron.report.Blame;
 import dev.anachron.report.BlameText;
+import dev.anachron.report.FaultComparison;
 import dev.anachron.report.FaultEffects;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
@@ -30,7 +31,8 @@ import dev.anachron.report.Missed;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
-import dev.anachron.report.WithstoodFaults;
+import dev.anachron.report.Stories;
+import dev.anachron.report.Vacuity;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.spi.Spelling;
 import java.math.BigDecimal;
@@ -91,7 +93,7 @@ public final class ResultJson {
 
     /** What a page needs to count failures over seeds. */
     private static JsonObject failures(Judged judged, Report report, RunSummary summary) {
-        JsonObject node = new JsonObject().put("undisturbed", judged.vacuity().undisturbed());
+        JsonObject node = new JsonObject().put("undisturbed", new Vacuity(judged).undisturbed());
         CountedFailure.asked(judged, report, summary).forEach(node.putArray("asked")::add);
         CountedFailure.shown(judged, summary).forEach(node.putArray("shown")::add);
         JsonObject all = node.putObject("all");
@@ -126,14 +128,14 @@ public final class ResultJson {
     private static JsonObject variant(Judged compared, RunSummary summary) {
         // A script must not take a run for a real test while that is unknown.
         Judged judged =
-                compared.withstood() ? compared : compared.compared(WithstoodFaults.Result.NONE);
+                compared.withstood() ? compared : compared.compared(FaultComparison.NONE);
         Run run = judged.run();
         JsonObject node = new JsonObject();
         node.put("name", judged.name());
         node.put("traceHash", run.trace().hash());
         node.put("events", run.events());
         node.put("simulatedMillis", Digits.millis(run.simulatedNanos()));
-        node.put("vacuous", !judged.vacuity().reasons().isEmpty());
+        node.put("vacuous", !new Vacuity(judged).reasons().isEmpty());
         node.set("operations", outcomes(run.history()::count));
         if (!run.trace().visibility().isEmpty()) {
             node.put("trials", run.trace().visibility().trials().size());
@@ -145,7 +147,7 @@ public final class ResultJson {
         node.set("messages", messages(judged));
         node.set("faults", faults(run));
         node.set("expectations", expectations(judged));
-        judged.vacuity().reasons().forEach(node.putArray("vacuousBecause")::add);
+        new Vacuity(judged).reasons().forEach(node.putArray("vacuousBecause")::add);
         if (!judged.variant().drawn().isNothing()) {
             node.set("drawn", drawn(judged.variant().drawn()));
         }
@@ -154,7 +156,7 @@ public final class ResultJson {
         }
         JsonObject largest = new JsonObject();
         for (Judged.Finding finding : judged.findings()) {
-            judged.stories()
+            new Stories(judged)
                     .largest(finding)
                     .ifPresent(piece -> largest.set(finding.checker(), evidence(piece)));
         }
@@ -259,9 +261,9 @@ public final class ResultJson {
     /** The stories of outages, by the number that an expectation is about; empty without one. */
     private static JsonObject waits(Judged judged) {
         JsonObject node = new JsonObject();
-        for (Judged.Finding finding : judged.stories().unanswered()) {
+        for (Judged.Finding finding : new Stories(judged).unanswered()) {
             JsonArray steps = node.putArray(finding.checker());
-            judged.stories().steps(finding).forEach(step -> steps.add(evidence(step)));
+            new Stories(judged).steps(finding).forEach(step -> steps.add(evidence(step)));
         }
         return node;
     }
@@ -427,9 +429,9 @@ public final class ResultJson {
         for (Judged.Met met : judged.expectations()) {
             JsonObject entry = node.addObject();
             entry.put("expect", met.expectation().text());
-            entry.put("met", met.met() && !judged.vacuity().idle(met));
+            entry.put("met", met.met() && !new Vacuity(judged).idle(met));
             entry.put("measured", met.measured());
-            entry.put("vacuous", judged.vacuity().idle(met));
+            entry.put("vacuous", new Vacuity(judged).idle(met));
         }
         return node;
     }

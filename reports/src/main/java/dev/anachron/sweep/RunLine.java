@@ -2,8 +2,9 @@ package dev.anachron.sweep;
 
 import dev.anachron.base.Digits;
 import dev.anachron.comparison.RunCounts;
+import dev.anachron.report.FaultComparison;
 import dev.anachron.report.Warning;
-import dev.anachron.report.WithstoodFaults;
+import dev.anachron.report.Warnings;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.util.Collections;
@@ -94,20 +95,20 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
         }
 
         /** This run after a comparison with other variants, which may excuse faults without an effect. */
-        public Ran compared(WithstoodFaults.Result result) {
+        public Ran compared(FaultComparison result) {
             return new Ran(
                     traceHash,
                     events,
-                    vacuous && result != WithstoodFaults.Result.WITHSTOOD,
-                    result == WithstoodFaults.Result.WITHSTOOD ? List.of() : tested,
+                    vacuous && result != FaultComparison.WITHSTOOD,
+                    result == FaultComparison.WITHSTOOD ? List.of() : tested,
                     violated,
                     undecided,
                     measures,
                     unmet,
                     held,
                     latencies,
-                    result == WithstoodFaults.Result.OPEN
-                            ? Stream.concat(caveats.stream(), Stream.of(WithstoodFaults.WARNING))
+                    result == FaultComparison.OPEN
+                            ? Stream.concat(caveats.stream(), Stream.of(Warnings.UNCOMPARED))
                                     .toList()
                             : caveats,
                     marks,

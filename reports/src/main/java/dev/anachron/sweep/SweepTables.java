@@ -12,8 +12,8 @@ import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row;
 import dev.anachron.comparison.Row.Requests;
 import dev.anachron.comparison.Row.Setting;
-import dev.anachron.report.Harm;
 import dev.anachron.report.Known;
+import dev.anachron.report.NamedHarms;
 import dev.anachron.report.Subject;
 
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ record SweepTables(List<Tally> tallies, Curves curves) {
 
     private static List<Subject> harms(Tally tally) {
         Outcome.Unserved outage = tally.outage();
-        return Harm.named(
+        return NamedHarms.of(
                 ERRORS.stream().filter(subject -> tally.mean(subject.key()) > 0).toList(),
                 tally.violated().keySet(),
                 outage != null && outage.length().value() >= SimTime.toMillis(SimTime.SECOND));

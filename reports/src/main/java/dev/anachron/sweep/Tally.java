@@ -13,7 +13,7 @@ import dev.anachron.report.NoStorms;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.report.Subject;
 import dev.anachron.report.Warning;
-import dev.anachron.report.WithstoodFaults;
+import dev.anachron.report.Warnings;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
@@ -156,7 +156,7 @@ public final class Tally {
                     .forEach(expect -> seedsOf(untested, expect).add(run));
             if (ran.vacuous()) {
                 vacuous.add(run);
-                uncompared += ran.caveats().contains(WithstoodFaults.WARNING) ? 1 : 0;
+                uncompared += ran.caveats().contains(Warnings.UNCOMPARED) ? 1 : 0;
             }
         } else if (run.ending() instanceof Failed failure) {
             seedsOf(failed, failure.how().text()).add(run);

@@ -22,11 +22,11 @@ import dev.anachron.network.Topology;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.observation.MessageCounts;
 import dev.anachron.protocol.raft.RaftProtocol;
-import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.Reports;
 import dev.anachron.report.SampleFaults;
+import dev.anachron.report.Subject;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
@@ -243,7 +243,7 @@ final class SampleReport {
                 "monotonic-reads",
                 "A client never sees an older version after a newer one.",
                 Verdict.valid("no client's reads went backwards")));
-        for (String name : Findings.SAFETY) {
+        for (String name : Subject.RAFT_SAFETY) {
             findings.add(new Judged.Finding(
                     name, "Raft, Figure 3: " + name + ".", Verdict.valid("it held at each event")));
         }

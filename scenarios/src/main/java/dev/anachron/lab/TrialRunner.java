@@ -14,6 +14,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.NoStorms;
 import dev.anachron.report.Report;
+import dev.anachron.report.Stories;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.run.Judgement;
@@ -182,8 +183,8 @@ final class TrialRunner {
                             promise + " does not apply to this cluster and its clients"));
             Path folder = folder().resolve(loaded.scenario().name()).resolve(Long.toString(seed));
             ResultWriter.write(report, loaded, folder, Rendering.PAGE);
-            String steps = judged.stories().explains(finding)
-                    ? judged.stories().steps(finding).stream()
+            String steps = new Stories(judged).explains(finding)
+                    ? new Stories(judged).steps(finding).stream()
                             .map(step ->
                                     "\n  " + SimTime.moment(step.atNanos()) + "  " + step.text())
                             .collect(Collectors.joining())

@@ -220,7 +220,7 @@ public final class Runs {
                 List.of(),
                 maker.jars(),
                 summary,
-                new Derived());
+                new Derived<>());
     }
 
     /**

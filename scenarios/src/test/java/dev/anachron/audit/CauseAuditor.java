@@ -8,6 +8,7 @@ import dev.anachron.load.section.DefaultTimeouts;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Limits;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Setup;
@@ -70,7 +71,7 @@ record CauseAuditor(Judged judged, Finding finding) {
                         Simulation.run(
                                 DefaultTimeouts.refitted(fewer), judged.run().seed()))))
                 .get(0);
-        return Stream.concat(other.findings().stream(), other.limits().stream())
+        return Stream.concat(other.findings().stream(), Limits.brokenIn(other).stream())
                 .filter(one -> one.checker().equals(finding.checker())
                         && one.verdict().status() == Verdict.Status.INVALID)
                 .findFirst();

@@ -16,6 +16,8 @@ import dev.anachron.load.Source;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Limits;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
@@ -97,8 +99,8 @@ class ConsensusStoriesTest {
                 .orElseThrow();
         Judged judged = Judgement.within(
                 BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
-        List<Claim> story = judged.stories()
-                .claims(judged.limits().stream()
+        List<Claim> story = new Stories(judged)
+                .claims(Limits.brokenIn(judged).stream()
                         .filter(one -> one.checker().equals(promise))
                         .findFirst()
                         .orElseGet(() -> new Judged.Finding(promise, "", judged.verdict(promise))));

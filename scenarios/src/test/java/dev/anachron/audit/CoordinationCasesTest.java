@@ -12,7 +12,10 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Limits;
+import dev.anachron.report.Proof;
 import dev.anachron.report.Steps;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
@@ -78,7 +81,7 @@ class CoordinationCasesTest {
             throws Exception {
         Judged judged = judged(name);
         Finding finding = finding(subject, judged);
-        List<Claim> story = judged.stories().claims(finding);
+        List<Claim> story = new Stories(judged).claims(finding);
 
         assertThat(story)
                 .allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
@@ -101,7 +104,7 @@ class CoordinationCasesTest {
     void aHoldIsNoJam() throws Exception {
         Judged judged = judged("held-answer");
 
-        assertThat(judged.stories().steps(finding("linearizable", judged)).toString())
+        assertThat(new Stories(judged).steps(finding("linearizable", judged)).toString())
                 .contains("the hold at 3.800 s")
                 .doesNotContain("jam");
         assertThat(Stream.of(FaultType.values()).map(FaultType::noun)).doesNotHaveDuplicates();
@@ -113,7 +116,7 @@ class CoordinationCasesTest {
         List<Steps.StepResult> story =
                 List.of(new Steps.StepResult(0, -1, "", "So it ended.", List.of()));
 
-        assertThat(judged.stories().chronicle()).isNotEmpty();
+        assertThat(new Stories(judged).chronicle()).isNotEmpty();
         assertThat(Steps.among(story, judged)).isEqualTo(story);
     }
 
@@ -121,7 +124,7 @@ class CoordinationCasesTest {
     void readYourWritesCitesTheWriteThatIsMissing() throws Exception {
         Judged judged = judged("order-reversed");
 
-        assertThat(judged.proof(finding("read-your-writes", judged))
+        assertThat(new Proof(judged, finding("read-your-writes", judged))
                         .operations()
                         .get(0)
                         .text())
@@ -151,7 +154,7 @@ class CoordinationCasesTest {
     }
 
     private static Finding finding(String subject, Judged judged) {
-        return Stream.concat(judged.findings().stream(), judged.limits().stream())
+        return Stream.concat(judged.findings().stream(), Limits.brokenIn(judged).stream())
                 .filter(one -> one.checker().equals(subject))
                 .findFirst()
                 .orElseThrow();

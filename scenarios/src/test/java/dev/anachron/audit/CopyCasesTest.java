@@ -14,6 +14,7 @@ import dev.anachron.load.Source;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
@@ -81,11 +82,11 @@ class CopyCasesTest {
     void aStory(String name, String subject, String steps, String cause, @Nullable String drawn)
             throws Exception {
         Judged judged = judged(name);
-        Judged.Finding finding = judged.stories().explained().stream()
+        Judged.Finding finding = new Stories(judged).explained().stream()
                 .filter(one -> one.checker().equals(subject))
                 .findFirst()
                 .orElseThrow();
-        List<Claim> story = judged.stories().claims(finding);
+        List<Claim> story = new Stories(judged).claims(finding);
         Narrator narrator = new Narrator(judged.dossier());
 
         assertThat(story)
@@ -121,13 +122,13 @@ class CopyCasesTest {
             """)
     void noStorySaysWhatDidNotHappen(String name, String said, String unsaid) throws Exception {
         Judged judged = judged(name);
-        for (Judged.Finding finding : judged.stories().explained()) {
-            assertThat(judged.stories().claims(finding))
+        for (Judged.Finding finding : new Stories(judged).explained()) {
+            assertThat(new Stories(judged).claims(finding))
                     .allMatch(claim ->
                             Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
         }
-        assertThat(judged.stories().explained().stream()
-                        .map(judged.stories()::steps)
+        assertThat(new Stories(judged).explained().stream()
+                        .map(new Stories(judged)::steps)
                         .toList()
                         .toString())
                 .contains(said)

@@ -3,13 +3,13 @@ package dev.anachron.audit;
 import dev.anachron.answer.VariantHeadline;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.words.MeasureSentences;
+import dev.anachron.report.ComparedSubject;
 import dev.anachron.report.Failure;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.Report;
-import dev.anachron.report.Subjects;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,7 +43,7 @@ public record CureAuditor(Report report, Audits audits) {
                     !(Findings.number(cure, "lost-writes") > 0
                                     && Findings.is(cure, Known.DURABILITY, Status.INVALID))
                             && (!LongestOutage.isLong(cure)
-                                    || Subjects.shown(report, cure)
+                                    || ComparedSubject.shown(report, cure)
                                             .subject()
                                             .whole()
                                             .isOfAvailability()));

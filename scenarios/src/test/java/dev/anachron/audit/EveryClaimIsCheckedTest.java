@@ -15,6 +15,8 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Limits;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
@@ -144,7 +146,7 @@ class EveryClaimIsCheckedTest {
                         Reasons.claim(reason, ""),
                         claim -> new PathAuditor(told.run().trace())
                                 .isTrue((dev.anachron.explain.Path) claim)));
-        Stream.concat(told.stories().explained().stream(), told.limits().stream())
+        Stream.concat(new Stories(told).explained().stream(), Limits.brokenIn(told).stream())
                 .distinct()
                 .forEach(finding -> sample(sample.name(), told, finding, tried));
     }

@@ -12,6 +12,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.StoryCauses;
@@ -85,7 +86,7 @@ class OutageCasesTest {
                         new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))))
                 .get(0));
         List<Claim> story =
-                judged.stories().claims(judged.stories().unanswered().get(0));
+                new Stories(judged).claims(new Stories(judged).unanswered().get(0));
         Narrator narrator = new Narrator(judged.dossier());
 
         assertThat(story).allMatch(new Auditor(judged.dossier())::isTrue);

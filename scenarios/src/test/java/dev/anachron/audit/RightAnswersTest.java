@@ -16,6 +16,7 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.Blaming;
@@ -108,7 +109,7 @@ class RightAnswersTest {
             String scenario, String variant, String promise, String says, String neverSays)
             throws Exception {
         Judged judged = StoryCauses.of(judged(scenario, variant));
-        List<String> story = judged.stories().steps(finding(judged, promise)).stream()
+        List<String> story = new Stories(judged).steps(finding(judged, promise)).stream()
                 .map(Evidence::text)
                 .toList();
         assertThat(story).contains(says).noneMatch(sentence -> sentence.contains(neverSays));
@@ -119,7 +120,7 @@ class RightAnswersTest {
     @CsvSource("bounded-staleness, wrong-clock")
     void aWrongClockClaims(String scenario, String variant) throws Exception {
         Judged judged = StoryCauses.of(judged(scenario, variant));
-        assertThat(judged.stories().steps(finding(judged, "linearizable")))
+        assertThat(new Stories(judged).steps(finding(judged, "linearizable")))
                 .extracting(Evidence::text)
                 .anyMatch(text -> text.contains("claims to have everything up to"));
     }

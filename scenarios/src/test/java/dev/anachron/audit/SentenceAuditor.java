@@ -5,6 +5,8 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Stories;
+import dev.anachron.report.Vacuity;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Trace;
@@ -36,8 +38,8 @@ record SentenceAuditor(Judged judged, Audits audits) {
         storage();
         idleFaults();
         Narrator narrator = new Narrator(judged.dossier());
-        for (Claim claim : judged.stories().explained().stream()
-                .flatMap(finding -> judged.stories().claims(finding).stream())
+        for (Claim claim : new Stories(judged).explained().stream()
+                .flatMap(finding -> new Stories(judged).claims(finding).stream())
                 .toList()) {
             if (claim instanceof OutageClaim.Outage outage) {
                 asked(outage, narrator.sentence(claim).text());
@@ -107,7 +109,7 @@ record SentenceAuditor(Judged judged, Audits audits) {
             allPaused |= paused.containsAll(nodes);
         }
         if (allPaused) {
-            String remarks = String.join("; ", judged.vacuity().reasons());
+            String remarks = String.join("; ", new Vacuity(judged).reasons());
             audits.expect("all paused", remarks, !remarks.contains("no fault touched anything"));
         }
     }

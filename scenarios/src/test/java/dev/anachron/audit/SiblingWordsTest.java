@@ -14,6 +14,7 @@ import dev.anachron.load.Source;
 import dev.anachron.report.DescriptionParts;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
@@ -147,8 +148,8 @@ class SiblingWordsTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             Judged judged = Judgement.within(
                     10_000, new Simulated(variant, Simulation.run(variant.setup(), seed)));
-            for (Finding finding : judged.stories().explained()) {
-                for (Claim claim : judged.stories().claims(finding)) {
+            for (Finding finding : new Stories(judged).explained()) {
+                for (Claim claim : new Stories(judged).claims(finding)) {
                     survived += claim instanceof ReplicationClaim.Survived ? 1 : 0;
                     assertThat(Auditor.of(claim, finding, judged.dossier()).isTrue(claim))
                             .as(

@@ -6,6 +6,7 @@ import dev.anachron.engine.SecondLook;
 import dev.anachron.explain.ReplicationClaim.Merged;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Stories;
 import dev.anachron.trace.States.LocalValue;
 import dev.anachron.trace.TraceEvent;
 
@@ -15,8 +16,8 @@ import java.util.List;
 record StateAuditor(Judged judged, Audits audits) {
 
     void audit() {
-        List<Merged> merges = judged.stories().explained().stream()
-                .flatMap(finding -> judged.stories().claims(finding).stream())
+        List<Merged> merges = new Stories(judged).explained().stream()
+                .flatMap(finding -> new Stories(judged).claims(finding).stream())
                 .filter(Merged.class::isInstance)
                 .map(Merged.class::cast)
                 .toList();

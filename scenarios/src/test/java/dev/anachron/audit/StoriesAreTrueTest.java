@@ -29,6 +29,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
@@ -157,8 +158,8 @@ class StoriesAreTrueTest {
         Judged judged = audit("slow-flush", scenario, scenario.variants().get(0), true);
 
         assertThat(wrong).isEmpty();
-        assertThat(judged.stories().explained().stream()
-                        .flatMap(one -> judged.stories().steps(one).stream()))
+        assertThat(new Stories(judged).explained().stream()
+                        .flatMap(one -> new Stories(judged).steps(one).stream()))
                 .extracting(Evidence::text)
                 .contains("n1 gave c1's insert cart=900002 the timestamp 0.551 s by its clock,"
                         + " which it had read 38 ms earlier.");
@@ -243,10 +244,10 @@ class StoriesAreTrueTest {
                             source, new Overrides(List.of(), seed, List.of()))
                     .scenario();
             Judged judged = audit("woken " + seed, scenario, scenario.variants().get(0), false);
-            judged.stories().explained().stream()
-                    .filter(one -> judged.stories().claims(one).stream()
+            new Stories(judged).explained().stream()
+                    .filter(one -> new Stories(judged).claims(one).stream()
                             .anyMatch(Conclusion.Stale.class::isInstance))
-                    .forEach(one -> stories.add(judged.stories().steps(one).stream()
+                    .forEach(one -> stories.add(new Stories(judged).steps(one).stream()
                             .map(Evidence::text)
                             .collect(Collectors.joining(" "))));
         }
@@ -358,11 +359,11 @@ class StoriesAreTrueTest {
         Judged judged = audit("pair", scenario, scenario.variants().get(0), true);
 
         assertThat(wrong).isEmpty();
-        Finding finding = judged.stories().explained().stream()
+        Finding finding = new Stories(judged).explained().stream()
                 .filter(one -> one.checker().equals(subject))
                 .findFirst()
                 .orElseThrow();
-        assertThat(judged.stories().steps(finding).stream()
+        assertThat(new Stories(judged).steps(finding).stream()
                         .map(Evidence::text)
                         .collect(Collectors.joining("\n")))
                 .contains(said.split(" & "));
@@ -533,8 +534,8 @@ class StoriesAreTrueTest {
                 BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
         Judged told = withCauses ? StoryCauses.of(judged) : judged;
         auditSentences(name, scenario, told);
-        List<Finding> findings = told.stories().explained().stream()
-                .filter(finding -> !told.stories().claims(finding).isEmpty())
+        List<Finding> findings = new Stories(told).explained().stream()
+                .filter(finding -> !new Stories(told).claims(finding).isEmpty())
                 .toList();
         findings.forEach(finding ->
                 audit(name + ", " + variant.name() + ", " + finding.checker(), told, finding));
@@ -554,8 +555,8 @@ class StoriesAreTrueTest {
     private void auditSentences(String name, Scenario scenario, Judged judged) {
         new SentenceAuditor(judged, sentences.of(name)).audit();
         new StateAuditor(judged, sentences).audit();
-        boolean candidacies = judged.stories().explained().stream()
-                .flatMap(finding -> judged.stories().claims(finding).stream())
+        boolean candidacies = new Stories(judged).explained().stream()
+                .flatMap(finding -> new Stories(judged).claims(finding).stream())
                 .anyMatch(OutageClaim.Candidacies.class::isInstance);
         if (scenario.variants().size() > 1 || !(candidacies || Steps.isDrawn(judged))) {
             return;
@@ -577,17 +578,17 @@ class StoriesAreTrueTest {
     private void audit(String name, Judged judged, Finding finding) {
         Dossier run = judged.dossier();
 
-        new WaitAuditor(run, sentences).audit(judged.stories().claims(finding));
+        new WaitAuditor(run, sentences).audit(new Stories(judged).claims(finding));
         Narrator narrator = new Narrator(run);
         Judged unasked =
                 new Judged(judged.variant(), judged.run(), List.of(), List.of(), List.of());
-        assertThat(unasked.stories().claims(finding).stream().map(Claim::atNanos))
+        assertThat(new Stories(unasked).claims(finding).stream().map(Claim::atNanos))
                 .as(name + " without expectations and other runs")
-                .isEqualTo(judged.stories().claims(finding).stream()
+                .isEqualTo(new Stories(judged).claims(finding).stream()
                         .map(Claim::atNanos)
                         .toList());
-        wrong.addAll(ConclusionOrderAuditor.faults(name, judged.stories().claims(finding)));
-        for (Claim claim : judged.stories().claims(finding)) {
+        wrong.addAll(ConclusionOrderAuditor.faults(name, new Stories(judged).claims(finding)));
+        for (Claim claim : new Stories(judged).claims(finding)) {
             kinds.merge(claim.getClass().getSimpleName(), 1, Integer::sum);
             String sentence = narrator.sentence(claim).text();
             if (!Auditor.of(claim, finding, run).isTrue(claim)) {

@@ -16,6 +16,7 @@ import dev.anachron.load.Source;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
@@ -67,7 +68,7 @@ class TransactionStoriesTest {
                 """)
     void aStory(String name, String cause, String saidOnce) throws Exception {
         Judged judged = judged(name, 0, run -> run);
-        List<Claim> story = judged.stories().claims(judged.stories().explained().get(0));
+        List<Claim> story = new Stories(judged).claims(new Stories(judged).explained().get(0));
 
         assertThat(new Narrator(judged.dossier())
                         .paragraph(Stream.concat(
@@ -94,7 +95,7 @@ class TransactionStoriesTest {
 
         assertThat(audited(
                         judged,
-                        judged.stories().claims(judged.stories().explained().get(0))))
+                        new Stories(judged).claims(new Stories(judged).explained().get(0))))
                 .contains("T1 (eve) read b=110.");
     }
 

@@ -11,6 +11,7 @@ import dev.anachron.load.Source;
 import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
@@ -47,9 +48,9 @@ class VoteCasesTest {
                 .main();
 
         assertThat(Stream.concat(
-                                judged.stories().explained().stream(),
+                                new Stories(judged).explained().stream(),
                                 Stream.ofNullable(judged.selected()))
-                        .flatMap(finding -> judged.stories().claims(finding).stream()))
+                        .flatMap(finding -> new Stories(judged).claims(finding).stream()))
                 .isNotEmpty()
                 .allMatch(new Auditor(judged.dossier())::isTrue);
     }

@@ -7,6 +7,7 @@ import dev.anachron.explain.Conclusion;
 import dev.anachron.picture.view.chart.availability.AvailabilityChart;
 import dev.anachron.picture.view.chart.staleness.StalenessChart;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Stories;
 
 /** Verdicts, numbers, stories and the titles of charts agree with each other. */
 final class ContradictionsJudge implements Judge {
@@ -21,10 +22,10 @@ final class ContradictionsJudge implements Judge {
             findings.defect("durability contradicts lost-writes", result.reason("durability"));
         }
         if (result.run().seed() % EVERY == 2) {
-            judged.stories().explained().stream()
+            new Stories(judged).explained().stream()
                     .filter(finding ->
                             !result.transactions() || finding.checker().equals("durability"))
-                    .flatMap(finding -> judged.stories().claims(finding).stream())
+                    .flatMap(finding -> new Stories(judged).claims(finding).stream())
                     .forEach(claim -> compare(claim, judged, findings));
             charts(judged, findings);
         }

@@ -164,7 +164,7 @@ class WallsTest {
                         .map(access -> access.getTarget().getFullName()))
                 .noneMatch(
                         name -> name.matches(
-                                ".*(Judged.(mostTelling|showing)|Stories.explainedNumber|RunSummary.of)\\(.*"));
+                                ".*(ViolationRanking.mostTelling|Judged.showing|Stories.explainedNumber|RunSummary.of)\\(.*"));
     }
 
     @Test
@@ -223,12 +223,22 @@ class WallsTest {
 
     /**
      * The package {@code check} holds both what all checkers use and their catalogues, so the rule
-     * is about files. A sealed type must name its cases, so that is no dependency.
+     * is about files.
      */
     @Test
     void noFilesInCheckFormACircle() {
+        assertNoCircleOfFiles("check");
+    }
+
+    @Test
+    void noFilesInReportFormACircle() {
+        assertNoCircleOfFiles("report");
+    }
+
+    /** A sealed type must name its cases, so that is no dependency. */
+    private static void assertNoCircleOfFiles(String floor) {
         Map<JavaClass, Set<JavaClass>> uses = new HashMap<>();
-        for (JavaClass type : HOUSE.that(resideInAnyPackage(packages("check")))) {
+        for (JavaClass type : HOUSE.that(resideInAnyPackage(packages(floor)))) {
             JavaClass file = fileOf(type);
             Set<JavaClass> used = uses.computeIfAbsent(file, _ -> new HashSet<>());
             type.getDirectDependenciesFromSelf().stream()

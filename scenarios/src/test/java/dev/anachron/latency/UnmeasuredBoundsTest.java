@@ -9,6 +9,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
+import dev.anachron.report.Vacuity;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
@@ -210,7 +211,7 @@ class UnmeasuredBoundsTest {
         Judged judged = Judgement.inShort(
                 new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
         Met met = judged.expectations().getFirst();
-        if (judged.vacuity().idle(met)) {
+        if (new Vacuity(judged).idle(met)) {
             assertThat(met.refuted()).isFalse();
             return "untested";
         }

@@ -15,6 +15,7 @@ import dev.anachron.load.section.Parties;
 import dev.anachron.load.yaml.Span;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
+import dev.anachron.report.Vacuity;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
@@ -240,7 +241,7 @@ class NemesisTest {
                         "nemesis.kinds=[crash, pause]",
                         "nemesis.survivors=5")));
         assertThat(judged.run().faults()).isEmpty();
-        assertThat(judged.vacuity().reasons())
+        assertThat(new Vacuity(judged).reasons())
                 .containsExactly(
                         "the nemesis drew no fault",
                         "there is nothing to measure for converged-after");

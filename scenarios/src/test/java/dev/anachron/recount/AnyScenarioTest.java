@@ -17,8 +17,9 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Report;
-import dev.anachron.report.Steps;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
@@ -85,7 +86,7 @@ class AnyScenarioTest {
         report.summary().focus(main).stream()
                 .filter(focus -> List.of("unavailable-for", "availability", "termination")
                         .contains(focus.finding().checker()))
-                .flatMap(focus -> main.stories().claims(focus.finding()).stream())
+                .flatMap(focus -> new Stories(main).claims(focus.finding()).stream())
                 .filter(OutageClaim.Outage.class::isInstance)
                 .map(OutageClaim.Outage.class::cast)
                 .forEach(told -> checkWait(told, main));
@@ -108,7 +109,7 @@ class AnyScenarioTest {
                         one.process() != Operation.BEFORE_ALL && !one.command().locks())
                 .filter(run::counts)
                 .toList();
-        if (rows.isEmpty() && (measured.isEmpty() || Steps.isShort(report.main().setup()))) {
+        if (rows.isEmpty() && (measured.isEmpty() || OfferedLoad.hasShortScript(report.main().setup()))) {
             return;
         }
         assertThat(rows.stream()

@@ -12,7 +12,9 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.page.PageView;
 import dev.anachron.page.VariantView;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Limits;
 import dev.anachron.report.Report;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Reports;
 import dev.anachron.run.Simulated;
@@ -93,8 +95,8 @@ class RewordingTest {
     /** The kind, the moment, the operation and the parties of every claim in every story. */
     private static List<String> claims(Judged judged) {
         Narrator narrator = new Narrator(judged.dossier());
-        return Stream.concat(judged.findings().stream(), judged.limits().stream())
-                .flatMap(finding -> judged.stories().claims(finding).stream())
+        return Stream.concat(judged.findings().stream(), Limits.brokenIn(judged).stream())
+                .flatMap(finding -> new Stories(judged).claims(finding).stream())
                 .map(claim -> claim.getClass().getSimpleName() + " " + claim.atNanos() + " "
                         + narrator.sentence(claim).parties())
                 .toList();

@@ -12,6 +12,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
+import dev.anachron.report.Vacuity;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.trace.InsightEvents;
@@ -49,7 +50,7 @@ class BriefJudgementTest {
             Judged whole = Judgement.check(List.of(new Simulated(variant, run))).get(0);
             Judged brief = Judgement.inShort(new Simulated(variant, kept));
             assertThat(told(brief)).as(variant.name()).isEqualTo(told(whole));
-            assertThat(brief.vacuity().reasons()).isEqualTo(whole.vacuity().reasons());
+            assertThat(new Vacuity(brief).reasons()).isEqualTo(new Vacuity(whole).reasons());
         }
     }
 

@@ -13,6 +13,8 @@ import dev.anachron.page.ReportPage;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
 import dev.anachron.report.Report;
+import dev.anachron.report.Stories;
+import dev.anachron.report.ViolationRanking;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -127,7 +129,7 @@ class CompleteAnswersTest {
     void theStoryOfAnEventualReadNamesNoClock() throws Exception {
         Judged run = report("clock-blamed").main();
 
-        assertThat(run.stories().steps(run.mostTelling().orElseThrow()))
+        assertThat(new Stories(run).steps(ViolationRanking.mostTelling(run).orElseThrow()))
                 .isNotEmpty()
                 .noneMatch(step -> step.text().contains("clock"));
     }
@@ -168,7 +170,7 @@ class CompleteAnswersTest {
 
     private static String story(String name, String... sets) throws Exception {
         Judged run = report(name, sets).main();
-        return run.stories().steps(run.mostTelling().orElseThrow()).stream()
+        return new Stories(run).steps(ViolationRanking.mostTelling(run).orElseThrow()).stream()
                 .map(step -> step.text())
                 .collect(Collectors.joining(" "));
     }

@@ -26,6 +26,6 @@ public final class Reports {
                 List.of(),
                 List.of(),
                 RunSummary.of(scenario, variants),
-                new Derived());
+                new Derived<>());
     }
 }

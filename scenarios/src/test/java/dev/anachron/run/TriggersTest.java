@@ -12,6 +12,7 @@ import dev.anachron.history.Outcome;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.observation.FaultReport;
+import dev.anachron.report.Vacuity;
 import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -76,9 +77,8 @@ class TriggersTest {
     @Test
     void aFaultThatNeverStrikesIsNamed() throws Exception {
         try (TraceStores stores = TraceStores.temporary()) {
-            assertThat(Specimen.of(raft("[{ when: { sent: InstallSnapshot }, crash: it }]"), stores)
-                            .judged()
-                            .vacuity()
+            assertThat(new Vacuity(Specimen.of(raft("[{ when: { sent: InstallSnapshot }, crash: it }]"), stores)
+                            .judged())
                             .reasons())
                     .containsExactly(
                             "no fault touched anything (fault 1 waited in vain for: sent InstallSnapshot)");

@@ -16,6 +16,7 @@ import dev.anachron.page.AnySlide;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Vacuity;
 import dev.anachron.report.messages.Cure;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
@@ -130,8 +131,8 @@ class CureCasesTest {
         Report report = report("cure-called-vacuous", "expect: { durability: holds }");
         Judged cure = report.variants().get(1);
         assertThat(cure.run().vacuous()).isTrue();
-        assertThat(cure.vacuity().reasons()).isEmpty();
-        assertThat(cure.expectations()).noneMatch(cure.vacuity()::idle);
+        assertThat(new Vacuity(cure).reasons()).isEmpty();
+        assertThat(cure.expectations()).noneMatch(new Vacuity(cure)::idle);
         assertThat(VariantHeadline.ofCard(cure, report).good()).isTrue();
     }
 
@@ -173,7 +174,7 @@ class CureCasesTest {
     @Test
     void aFaultThatHarmedNoVariantIsStillVacuous() throws Exception {
         Report report = of(text("cure-called-vacuous").replace("jump: 1s", "jump: 1ms"));
-        assertThat(report.variants().get(1).vacuity().reasons()).isNotEmpty();
+        assertThat(new Vacuity(report.variants().get(1)).reasons()).isNotEmpty();
     }
 
     private static Optional<List<String>> headings(Report report) {

@@ -32,6 +32,7 @@ import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
 import dev.anachron.report.NodeStatus;
 import dev.anachron.report.Pictured;
+import dev.anachron.report.Proof;
 import dev.anachron.report.Report;
 import dev.anachron.report.messages.Arrow;
 import dev.anachron.report.messages.Cause;
@@ -166,14 +167,14 @@ public class DiagramsAreTrueTest {
         /** The proof is whole: each request of the evidence is drawn, and so is the rival of a write under a lock. */
         void proof(Judged.Finding finding) {
             Judged judged = diagram.judged();
-            Violation violation = judged.proof(finding).violation();
-            Operation last = judged.proof(finding).wrong().orElse(null);
+            Violation violation = new Proof(judged, finding).violation();
+            Operation last = new Proof(judged, finding).wrong().orElse(null);
             if (last == null || violation instanceof Violation.Outage) {
                 return; // a wait has no proof
             }
             List<Operation> needed = violation instanceof Violation.LostWrite
                     ? List.of(last)
-                    : judged.proof(finding).operations();
+                    : new Proof(judged, finding).operations();
             for (Operation one : needed) {
                 boolean inLanes = !one.isRead()
                         && last.isRead()

@@ -16,6 +16,7 @@ import dev.anachron.picture.view.PictureKind;
 import dev.anachron.report.ElectionAttempt;
 import dev.anachron.report.ElectionWinners;
 import dev.anachron.report.Judged;
+import dev.anachron.report.StagedElections;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import java.nio.file.Files;
@@ -72,13 +73,13 @@ class StagedElectionTest {
     void figuresSevenAndEightHoldWithEverySeed() throws Exception {
         for (long seed = 1; seed <= 20; seed++) {
             assertThat(judged(new Source("case.yaml", FIGURE_SEVEN), seed).stream()
-                            .flatMap(one -> ElectionAttempt.of(one).stream())
+                            .flatMap(one -> StagedElections.attempts(one).stream())
                             .map(one -> one.won() + " " + one.voters()))
                     .containsExactly("true [b, e, f]", "true [a, b, c, e, f]", "false []");
             assertThat(judged(new Library().find("figure-seven"), seed)).allMatch(Judged::met);
             assertThat(judged(new Library().find("figure-eight"), seed))
                     .allMatch(Judged::met)
-                    .allSatisfy(one -> assertThat(ElectionAttempt.of(one).stream()
+                    .allSatisfy(one -> assertThat(StagedElections.attempts(one).stream()
                                     .filter(ElectionAttempt::won)
                                     .map(won -> won.candidate() + " " + won.term()))
                             .containsExactly("S1 2", "S5 3", "S1 4", "S5 5"));
@@ -185,7 +186,7 @@ class StagedElectionTest {
             """)
     void timeoutsThatOnlyPickLeadersStageNoElection(boolean staged, String faults)
             throws Exception {
-        assertThat(ElectionAttempt.areStaged(
+        assertThat(StagedElections.areStaged(
                         judged(new Source("case.yaml", """
                 duration: 6s
                 cluster: { protocol: raft, nodes: 3 }
@@ -229,11 +230,11 @@ class StagedElectionTest {
 
     @Test
     void anElectionThatTheRunCutsOffIsNotLost() throws Exception {
-        assertThat(ElectionAttempt.of(staged(3, "{ n1: [1] }", "{ at: 399500us, timeout: n1 }"))
+        assertThat(StagedElections.attempts(staged(3, "{ n1: [1] }", "{ at: 399500us, timeout: n1 }"))
                         .get(0)
                         .result())
                 .isEqualTo(ElectionAttempt.Result.UNDECIDED);
-        assertThat(ElectionAttempt.of(staged(
+        assertThat(StagedElections.attempts(staged(
                                 3,
                                 "{ n1: [1] }",
                                 "{ at: 1ms, crash: [n2, n3] }, { at: 50ms, timeout: n1 }"))
@@ -288,7 +289,7 @@ class StagedElectionTest {
                             : own.size() >= logs.get(i).size())
                     .mapToObj(i -> new NodeId("n" + (i + 1)))
                     .toList();
-            ElectionAttempt attempt = ElectionAttempt.of(run).get(0);
+            ElectionAttempt attempt = StagedElections.attempts(run).get(0);
             assertThat(attempt.voters()).as(given).isEqualTo(expected);
             assertThat(attempt.won()).as(given).isEqualTo(2 * (expected.size() + 1) > logs.size());
             assertThat(attempt.term())
@@ -330,7 +331,7 @@ class StagedElectionTest {
             })
     void aGivenLogSurvivesARestart(String fault) throws Exception {
         Judged run = staged(3, "{ n1: [1], n2: [1, 2] }", fault + ", { at: 50ms, timeout: n1 }");
-        assertThat(ElectionAttempt.of(run).get(0).refusals().values())
+        assertThat(StagedElections.attempts(run).get(0).refusals().values())
                 .containsExactly(List.of(new NodeId("n2")));
         assertThat(run.findings()).noneMatch(one -> one.status() == Verdict.Status.INVALID);
     }

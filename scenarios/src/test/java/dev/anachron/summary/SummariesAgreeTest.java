@@ -31,11 +31,14 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.LongestOutage;
+import dev.anachron.report.NamedHarms;
 import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
+import dev.anachron.report.ShownFinding;
 import dev.anachron.report.Subject;
 import dev.anachron.report.VariantSummary;
+import dev.anachron.report.ViolationRanking;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
@@ -146,7 +149,7 @@ class SummariesAgreeTest {
                 .allMatch(name -> cell(table, judged, name)
                         .map(verdict -> verdict.equals("NO"))
                         .orElse(others.contains(PromiseNouns.of(name))));
-        judged.mostTelling()
+        ViolationRanking.mostTelling(judged)
                 .filter(first -> !judged.findings().contains(first))
                 .map(Judged.Finding::checker)
                 // A latency has its columns in the table of requests, or its row among the steps.
@@ -166,9 +169,9 @@ class SummariesAgreeTest {
                             .as("%s of %s", name, judged.variant().name())
                             .isTrue();
                 });
-        judged.shown()
+        ShownFinding.of(judged)
                 .filter(judged.findings()::contains)
-                .ifPresent(told -> assertThat(judged.mostTelling()).contains(told));
+                .ifPresent(told -> assertThat(ViolationRanking.mostTelling(judged)).contains(told));
     }
 
     private static boolean showsStaleness(RunTable table) {
@@ -201,7 +204,7 @@ class SummariesAgreeTest {
         } else if (LongestOutage.isLong(main) && OfferedLoad.showsOutages(main)) {
             assertThat(answer).containsAnyOf("outage", "were answered, instead of");
         }
-        Harm.named(main).stream()
+        NamedHarms.of(main).stream()
                 .map(Harm::new)
                 .filter(harm -> harm.isLasting() && !harm.isAbout(shown.subject()))
                 .findFirst()
@@ -220,7 +223,7 @@ class SummariesAgreeTest {
                         .distinct())
                 .as(answer)
                 .noneMatch(type -> answer.matches(".*[^.] " + type + "\\b.*"));
-        if (report.main().mostTelling().isPresent() && answer.contains("was cut off, and")) {
+        if (ViolationRanking.mostTelling(report.main()).isPresent() && answer.contains("was cut off, and")) {
             Blame blame = Objects.requireNonNull(Blaming.of(report.main()).blame());
             assertThat(IntStream.range(0, blame.suspects().size())
                             .filter(blame::needs)

@@ -18,11 +18,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Names the quorum behind an answer or a deciding vote in a space-time diagram, as in "confirmed by n2 and n4", unless the quorum's arrows are drawn. */
-record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
+public record HiddenQuorums(MessageDiagram diagram) {
     private static final int NAMED_AT_MOST = 4;
 
     /** {@code confirmed by n2 and n4} for an answer, {@code also from n3} for the deciding vote, or nothing. */
-    String behind(Arrow arrow, Exchange exchange) {
+    public String behind(Arrow arrow, Exchange exchange) {
         Operation request = exchange.request().filter(Operation::ok).orElse(null);
         if (request == null || !exchange.isDecisive(arrow) || diagram.isNode(arrow.to())) {
             return named("also from ", undrawnSenders(otherVotes(arrow), arrow));
@@ -66,13 +66,13 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
                 .filter(namesRequest
                         .or(arrow -> arrow.message().text().equals(deciding))
                         .or(arrow -> causes(arrow)
-                                .filter(namesRequest.and(log::changes))
+                                .filter(namesRequest.and(diagram.log()::changes))
                                 .anyMatch(copy -> copy.from().equals(answer.from()))))
                 .toList();
     }
 
     private Stream<Arrow> causes(Arrow arrow) {
-        return Stream.ofNullable(log.handledAs(arrow.cause()));
+        return Stream.ofNullable(diagram.log().handledAs(arrow.cause()));
     }
 
     private List<NodeId> heardReplicas(Arrow answer) {
@@ -107,7 +107,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
 
     /** What nodes sent from a moment on, in the order in which the given node handled it, up to an input. */
     private Stream<Arrow> received(NodeId node, long fromNanos, int input) {
-        return log.sentBetween(fromNanos, SimTime.NEVER)
+        return diagram.log().sentBetween(fromNanos, SimTime.NEVER)
                 .filter(arrow -> arrow.to().equals(node) && diagram.isNode(arrow.from()))
                 .filter(arrow -> arrow.came() && arrow.input() <= input)
                 .sorted(Comparator.comparingInt(Arrow::input));
@@ -135,7 +135,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
         Arrow last = replies.getLast();
         for (Noted chosen : diagram.judged().trace().events().noted(Fact.Chosen.class)) {
             if (chosen.cause() == last.input()) {
-                return causes(last).noneMatch(log::changes)
+                return causes(last).noneMatch(diagram.log()::changes)
                         && ofSameType(replies, last)
                                 .allMatch(arrow -> arrow.from().equals(last.from()));
             }

@@ -31,9 +31,9 @@ public final class LaneNotes {
     /** A short text at a stretch of a lane. */
     public record Note(NodeId node, Interval time, String text) {}
 
-    LaneNotes(MessageDiagram diagram, MessageLog log) {
+    public LaneNotes(MessageDiagram diagram) {
         this.diagram = diagram;
-        this.log = log;
+        this.log = diagram.log();
     }
 
     /** The protocol's own reasons in the order of time, grouped by their words. Refusals come before other rules if there are too many. */

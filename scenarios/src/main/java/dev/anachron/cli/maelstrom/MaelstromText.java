@@ -17,6 +17,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
 import dev.anachron.trace.LogLine;
@@ -87,11 +88,11 @@ final class MaelstromText {
         parts.unmet(judged);
         for (Finding finding : promised) {
             layout.line("  ", finding.checker() + ": " + finding.verdict().reason());
-            if (judged.stories().explains(finding)) {
+            if (new Stories(judged).explains(finding)) {
                 parts.story(judged, finding, false);
             }
         }
-        judged.stories().unanswered().stream()
+        new Stories(judged).unanswered().stream()
                 .limit(1)
                 .forEach(finding -> parts.story(judged, finding, false));
         terminal.out().flush();

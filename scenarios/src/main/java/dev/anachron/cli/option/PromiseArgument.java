@@ -8,8 +8,10 @@ import dev.anachron.cli.terminal.WorkLine;
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Limits;
 import dev.anachron.report.NoStorms;
 import dev.anachron.report.RunSummary;
+import dev.anachron.report.ViolationRanking;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Shell;
@@ -63,8 +65,8 @@ public final class PromiseArgument {
     /** The violated promise of a variant; empty if it kept the selected one. */
     private Optional<Finding> broken(Judged judged) {
         return promise == null
-                ? judged.mostTelling()
-                : Stream.concat(judged.findings().stream(), judged.limits().stream())
+                ? ViolationRanking.mostTelling(judged)
+                : Stream.concat(judged.findings().stream(), Limits.brokenIn(judged).stream())
                         .filter(finding -> finding.checker().equals(promise))
                         .filter(finding -> finding.verdict().status() == Status.INVALID)
                         .findFirst();
@@ -72,7 +74,7 @@ public final class PromiseArgument {
 
     /** The promise in a few words: the name of a checker, or a number with its limit. */
     public static String text(Judged judged, Finding finding) {
-        return judged.limits().contains(finding) ? finding.promise() : finding.checker();
+        return Limits.brokenIn(judged).contains(finding) ? finding.promise() : finding.checker();
     }
 
     /** The error for a scenario in which no variant broke the promise. */

@@ -26,13 +26,16 @@ import dev.anachron.report.Judged.Met;
 import dev.anachron.report.Known;
 import dev.anachron.report.LoadSummary;
 import dev.anachron.report.Odds;
+import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Placement;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Steps.StepResult;
+import dev.anachron.report.Stories;
 import dev.anachron.report.Subject;
 import dev.anachron.report.Texts;
+import dev.anachron.report.Vacuity;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
@@ -131,7 +134,7 @@ public record Transcript(Terminal terminal, Layout layout) {
                         .add(finding));
         Finding first = Stream.concat(
                         alike.values().stream().flatMap(same -> withStory(judged, same).stream()),
-                        judged.stories().unanswered().stream())
+                        new Stories(judged).unanswered().stream())
                 .findFirst()
                 .orElse(null);
         if (first == null) {
@@ -144,7 +147,7 @@ public record Transcript(Terminal terminal, Layout layout) {
                     .filter(finding -> stories.add(story(judged, finding)))
                     .ifPresent(finding -> story(judged, finding, finding.equals(first)));
         }
-        for (Finding finding : judged.stories().unanswered()) {
+        for (Finding finding : new Stories(judged).unanswered()) {
             printNumberHeading(judged, finding);
             story(judged, finding, finding.equals(first));
             stories.add(story(judged, finding));
@@ -171,7 +174,7 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     /** Of promises that were broken in the same way, finds the promise with a story. */
     private static Optional<Finding> withStory(Judged judged, List<Finding> same) {
-        return Lists.first(same, judged.stories()::explains);
+        return Lists.first(same, new Stories(judged)::explains);
     }
 
     private static boolean needsReason(
@@ -310,7 +313,7 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     /** Keeps only the author's note of a step if the script is short, since its table shows the step's result. */
     private static StepResult noteAlone(StepResult step, Judged judged) {
-        return !step.caption().isEmpty() && Steps.isShort(judged.setup())
+        return !step.caption().isEmpty() && OfferedLoad.hasShortScript(judged.setup())
                 ? step.withoutResult()
                 : step;
     }
@@ -333,7 +336,7 @@ public record Transcript(Terminal terminal, Layout layout) {
     }
 
     private static List<StepResult> story(Judged judged, Finding finding) {
-        return asSteps(judged.stories().steps(finding));
+        return asSteps(new Stories(judged).steps(finding));
     }
 
     private static List<StepResult> asSteps(List<Verdict.Evidence> steps) {
@@ -351,7 +354,7 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     private void expectations(Judged judged) {
         String met = judged.expectations().stream()
-                .filter(expectation -> expectation.met() && !judged.vacuity().idle(expectation))
+                .filter(expectation -> expectation.met() && !new Vacuity(judged).idle(expectation))
                 .map(expectation -> asExpected(judged, expectation))
                 .collect(Collectors.joining(", "));
         if (!met.isEmpty()) {
@@ -426,12 +429,12 @@ public record Transcript(Terminal terminal, Layout layout) {
             return Optional.empty();
         }
         long untested = report.variants().stream()
-                .mapToLong(judged -> judged.vacuity().untested().size())
+                .mapToLong(judged -> new Vacuity(judged).untested().size())
                 .sum();
         long met = report.variants().stream()
                 .mapToLong(judged -> Lists.count(
                         judged.expectations(),
-                        outcome -> outcome.met() && !judged.vacuity().idle(outcome)))
+                        outcome -> outcome.met() && !new Vacuity(judged).idle(outcome)))
                 .sum();
         long undecided = all - met - untested - Lists.count(outcomes, Met::refuted);
         String count = met + " of " + all + " expectations of the scenario met"

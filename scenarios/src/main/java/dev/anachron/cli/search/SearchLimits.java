@@ -4,7 +4,6 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Subjects;
 import dev.anachron.run.VariantPromises;
@@ -70,7 +69,7 @@ record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
                     .run(Recording.whole(stores));
             return Optional.ofNullable(result.judged())
                     .map(run -> Stream.concat(
-                                    BrokenPromises.ofRunAbout(Subjects.of(scenario), run).stream(),
+                                    Subjects.brokenPromises(run, Subjects.of(scenario)).stream(),
                                     Findings.names(run.findings(), Status.INVALID).stream())
                             .distinct()
                             .toList());

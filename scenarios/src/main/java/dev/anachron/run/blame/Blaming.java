@@ -7,6 +7,7 @@ import dev.anachron.report.Blame;
 import dev.anachron.report.Blame.Suspect;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.ViolationRanking;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -24,7 +25,7 @@ public final class Blaming {
 
     /** Adds the faults that the main violation needs, if there is a violation. */
     public static Judged of(Judged judged) {
-        return judged.mostTelling().map(finding -> of(judged, finding)).orElse(judged);
+        return ViolationRanking.mostTelling(judged).map(finding -> of(judged, finding)).orElse(judged);
     }
 
     /** Adds the faults that this violation needs. */

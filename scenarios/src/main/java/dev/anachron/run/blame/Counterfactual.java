@@ -24,6 +24,8 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
+import dev.anachron.report.Proof;
+import dev.anachron.report.ShownFinding;
 import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.BoundedRun;
 import dev.anachron.run.bounded.FailureSignature;
@@ -91,7 +93,7 @@ public record Counterfactual(
                 limit,
                 number -> true,
                 dossier -> true,
-                judged.proof(finding).operations(),
+                new Proof(judged, finding).operations(),
                 run.seed(),
                 events);
     }
@@ -154,7 +156,7 @@ public record Counterfactual(
      */
     public Counterfactual ofTheSameExtent(Judged judged) {
         Measure extent = MeasureWords.countOf(symptom.promise())
-                .map(count -> judged.shown()
+                .map(count -> ShownFinding.of(judged)
                         .map(Finding::checker)
                         .filter(shownName -> MeasureWords.isOfStaleness(shownName)
                                 && MeasureWords.isOfStaleness(count))

@@ -7,6 +7,7 @@ import dev.anachron.report.Blame;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Missed;
+import dev.anachron.report.ViolationRanking;
 import dev.anachron.run.blame.Counterfactual.Answer;
 import dev.anachron.run.blame.ForcedDeliveries.MessageOnLink;
 import dev.anachron.run.blame.Latecomers.Latecomer;
@@ -51,7 +52,7 @@ public final class Missing {
      * violation.
      */
     public static Judged of(Judged judged) {
-        return judged.mostTelling().map(finding -> of(judged, finding)).orElse(judged);
+        return ViolationRanking.mostTelling(judged).map(finding -> of(judged, finding)).orElse(judged);
     }
 
     /** Adds to the blame the messages that would have prevented this violation. */

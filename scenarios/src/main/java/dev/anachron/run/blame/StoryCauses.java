@@ -11,9 +11,10 @@ import dev.anachron.check.words.MeasureWords;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Causes.Rerun;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.RerunSentences;
+import dev.anachron.report.Stories;
 import dev.anachron.run.bounded.Recording;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
@@ -40,7 +41,7 @@ public final class StoryCauses {
 
     /** Adds runs without some faults for each violation with a story, if such runs are quick. */
     public static Judged of(Judged judged) {
-        return of(judged, judged.stories().explained());
+        return of(judged, new Stories(judged).explained());
     }
 
     /** Adds runs without some faults for each story, including the one that a generated answer sums up. */
@@ -49,7 +50,7 @@ public final class StoryCauses {
                 .filter(_ -> scenario.told().answer().isEmpty());
         return of(
                 judged,
-                Stream.concat(judged.stories().explained().stream(), summedUp)
+                Stream.concat(new Stories(judged).explained().stream(), summedUp)
                         .distinct()
                         .toList());
     }
@@ -140,7 +141,7 @@ public final class StoryCauses {
     }
 
     private static Measurement marked(String measure, double number, Dossier run) {
-        double compared = RerunSentences.compared(measure, number, run);
+        double compared = Findings.compared(measure, number, run);
         return Measures.named(measure)
                 .map(limited -> limited.marking(compared, run))
                 .orElse(Measurement.exactly(compared));

@@ -2,6 +2,7 @@ package dev.anachron.run.replay;
 
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
+import dev.anachron.report.ViolationRanking;
 import dev.anachron.result.StoredResult;
 
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ public record FailureStatus(
     static FailureStatus of(StoredResult.Variant stored, List<String> unmet, Judged now) {
         Map<String, Status> status = new LinkedHashMap<>();
         Stream.concat(
-                        now.mostTelling().filter(now.findings()::contains).stream(),
+                        ViolationRanking.mostTelling(now).filter(now.findings()::contains).stream(),
                         now.findings().stream())
                 .forEach(finding -> status.put(finding.checker(), finding.status()));
         Set<String> before = new LinkedHashSet<>();

@@ -4,6 +4,7 @@ import dev.anachron.base.Lists;
 import dev.anachron.check.Verdict;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Vacuity;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.KeptTest;
 import dev.anachron.result.StoredResult;
@@ -124,7 +125,7 @@ public final class Regression {
                 changedVerdicts(variant, now),
                 changedNumbers(stored, variant, now),
                 FailureStatus.of(variant, stored.unmet(variant), now),
-                Lists.map(now.vacuity().untested(), met -> met.expectation().text()));
+                Lists.map(new Vacuity(now).untested(), met -> met.expectation().text()));
     }
 
     /** The stored numbers that the new run does not give. */

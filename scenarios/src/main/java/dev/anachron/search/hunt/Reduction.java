@@ -177,7 +177,7 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     /** Runs a stall as an outage, which has a story. If only reads or only changes fail, there is no outage, and the reason is shown instead. */
     private Specimen stall(TraceStores stores) throws InvalidScenarioException {
         EditableScenario outage = expectingStall(draft, OUTAGE, subject);
-        if (!Specimen.of(outage, stores).judged().limits().isEmpty()) {
+        if (!Limits.brokenIn(Specimen.of(outage, stores).judged()).isEmpty()) {
             return Specimen.told(outage, OUTAGE, stores);
         }
         return withReason(stores);

@@ -7,6 +7,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Odds.Point;
+import dev.anachron.report.ViolationRanking;
 import dev.anachron.run.blame.Counterfactual;
 import dev.anachron.run.blame.Counterfactual.Answer;
 import dev.anachron.scenario.Setup;
@@ -61,7 +62,7 @@ public final class ResampledRuns {
 
     /** Adds the probability of the main violation, if there is one. */
     public static Judged of(Judged judged) {
-        return judged.mostTelling()
+        return ViolationRanking.mostTelling(judged)
                 .map(finding -> judged.with(of(judged, finding, USUAL)))
                 .orElse(judged);
     }

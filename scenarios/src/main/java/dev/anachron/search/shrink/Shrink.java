@@ -14,6 +14,7 @@ import dev.anachron.load.yaml.Quantities;
 import dev.anachron.program.process.LimitClock;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Stories;
 import dev.anachron.run.blame.Counterfactual;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
@@ -110,7 +111,7 @@ public final class Shrink {
         Counterfactual alike = Counterfactual.of(finding, judged).ofTheSameKind(judged);
         // The result must keep the fault of the story that a report tells.
         Counterfactual same = judged.selected() == null ? alike : alike.ofTheSameExtent(judged);
-        List<Claim> story = judged.stories().claims(finding);
+        List<Claim> story = new Stories(judged).claims(finding);
         return (setup, seed) -> same.withSeed(seed).isBrokenAsIn(story, setup);
     }
 
@@ -183,7 +184,7 @@ public final class Shrink {
 
     /** The story of a violation in a run with few events. Without a conclusion that explains it, the verdict follows. */
     public static String story(Judged judged, Finding finding) {
-        List<Claim> claims = judged.stories().claims(finding);
+        List<Claim> claims = new Stories(judged).claims(finding);
         boolean unexplained = claims.stream()
                 .noneMatch(claim -> claim instanceof ConsensusClaim
                         || (claim instanceof Conclusion

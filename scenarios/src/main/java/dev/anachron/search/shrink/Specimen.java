@@ -10,6 +10,7 @@ import dev.anachron.load.section.FinalReadsReader;
 import dev.anachron.observation.SimulationException;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Limits;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
@@ -83,7 +84,7 @@ public record Specimen(Loaded loaded, Judged judged) {
     }
 
     public Finding finding(String checker) {
-        return Stream.concat(judged.findings().stream(), judged.limits().stream())
+        return Stream.concat(judged.findings().stream(), Limits.brokenIn(judged).stream())
                 .filter(finding -> finding.checker().equals(checker))
                 .findFirst()
                 .orElseThrow();

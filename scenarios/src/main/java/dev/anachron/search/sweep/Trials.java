@@ -21,12 +21,13 @@ import dev.anachron.load.SweepLoader;
 import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.report.FaultComparison;
 import dev.anachron.report.Judged;
-import dev.anachron.report.LoadNotices;
+import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Subject;
+import dev.anachron.report.Vacuity;
 import dev.anachron.report.Warning;
 import dev.anachron.report.Warnings;
-import dev.anachron.report.WithstoodFaults;
 import dev.anachron.report.WithstoodFaults.Seen;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.VariantPromises;
@@ -259,7 +260,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         boolean isOpenAmong(List<Seen> some) {
             return excusable
                     && seen != null
-                    && seen.among(some, true) == WithstoodFaults.Result.OPEN;
+                    && seen.among(some, true) == FaultComparison.OPEN;
         }
 
         Ending among(List<Seen> all, boolean partial) {
@@ -328,7 +329,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
             Trial trial = new Trial(
                     summarise(judged, (whole == null ? this : whole).variants(task.choice())),
                     compared && !judged.run().faults().isEmpty() ? Seen.of(judged) : null,
-                    isRealTest(judged.compared(WithstoodFaults.Result.WITHSTOOD)));
+                    isRealTest(judged.compared(FaultComparison.WITHSTOOD)));
             if (judged.run().trace().events() instanceof InsightEvents insights
                     && insights.wasTooLittle()) {
                 needAllEvents.add(variant.name());
@@ -346,7 +347,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     }
 
     private static boolean isRealTest(Judged judged) {
-        return judged.vacuity().isRealTest() && !isIdle(judged);
+        return new Vacuity(judged).isRealTest() && !isIdle(judged);
     }
 
     /** A run without a successful operation tests nothing, unless its scenario is about that outage. */
@@ -369,7 +370,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         judged.measures().forEach(measured -> results.put(measured.measure(), measured.result()));
         chartMeasures.forEach(measure -> results.computeIfAbsent(
                 measure.name(), name -> measure.measurement(judged.dossier())));
-        boolean ofAvailability = LoadNotices.asksAboutAvailability(judged)
+        boolean ofAvailability = OfferedLoad.asksAboutAvailability(judged)
                 || chartMeasures.stream()
                         .map(Measure::name)
                         .map(Subject::named)
@@ -425,7 +426,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
 
     private static List<String> testedExpectations(Judged judged) {
         return judged.expectations().stream()
-                .filter(met -> met.met() && !judged.vacuity().idle(met))
+                .filter(met -> met.met() && !new Vacuity(judged).idle(met))
                 .map(met -> met.expectation().text())
                 .toList();
     }

@@ -6,6 +6,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Judged.Met;
+import dev.anachron.report.Vacuity;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Compares;
@@ -60,7 +61,7 @@ public record Goal(boolean met, String result, String meaning) {
         String name = met.expectation().subject();
         String promise = "the promise ‘" + name + "’";
         String meaning = Findings.named(judged, name).map(Finding::promise).orElse("");
-        if (judged.vacuity().idle(met)) {
+        if (new Vacuity(judged).idle(met)) {
             return new Goal(false, "Nothing in the run tests " + promise, meaning);
         }
         Status status = judged.verdict(name).status();

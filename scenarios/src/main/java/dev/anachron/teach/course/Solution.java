@@ -8,6 +8,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.Exercise;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Limits;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
@@ -94,7 +95,7 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
         Simulated run = new Simulated(variant, simulator.run(variant.setup(), seed));
         Judged judged = Judgement.inShort(run);
         // An exercise may also ask to break the cluster.
-        boolean repairs = judged.limits().isEmpty()
+        boolean repairs = Limits.brokenIn(judged).isEmpty()
                 && variant.expectations().stream()
                         .noneMatch(expectation ->
                                 expectation.demand() instanceof Expectation.Violated);

@@ -8,6 +8,7 @@ import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
+import dev.anachron.report.Vacuity;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.spi.StepRule;
@@ -50,7 +51,7 @@ record FailureCause(Judged judged) {
         return Stream.concat(
                         missingElection().stream(),
                         judged.expectations().stream()
-                                .filter(met -> !met.met() || judged.vacuity().idle(met))
+                                .filter(met -> !met.met() || new Vacuity(judged).idle(met))
                                 .sorted(Comparator.comparing(Met::met))
                                 .map(this::text))
                 .reduce((joined, next) -> joined + "\n" + next)

@@ -13,6 +13,7 @@ import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Doubt;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
+import dev.anachron.report.Vacuity;
 import dev.anachron.run.VariantPromises;
 import dev.anachron.run.bounded.BoundedRun;
 import dev.anachron.run.bounded.Recording;
@@ -116,7 +117,7 @@ public final class Grading {
                     if (studentCode.isGraded(judged.variant())) {
                         whyUntested.merge(
                                 judged.variant().name(),
-                                judged.vacuity().reasons(),
+                                new Vacuity(judged).reasons(),
                                 (before, now) -> now.isEmpty() ? now : before);
                     }
                 }

@@ -9,6 +9,8 @@ import dev.anachron.load.Loaded;
 import dev.anachron.observation.SimulationException;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Limits;
+import dev.anachron.report.Stories;
 import dev.anachron.run.bounded.FailureSignature;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.hunt.FailedRun;
@@ -110,7 +112,7 @@ sealed interface TaskFailure {
                                     : draft.withText("expect." + promise, "holds")),
                     stores);
             if (promise.isEmpty()) {
-                Stream<String> story = whole.judged().limits().stream()
+                Stream<String> story = Limits.brokenIn(whole.judged()).stream()
                         .limit(1)
                         .flatMap(limit -> steps(whole, limit));
                 return new Grade.Hint(Stream.concat(cause.lines(), story).toList(), whole);
@@ -162,7 +164,7 @@ sealed interface TaskFailure {
             List<String> lines = new ArrayList<>(Stream.concat(
                             example.judged().findings().stream()
                                     .filter(finding -> finding.checker().equals(promise)),
-                            example.judged().limits().stream())
+                            Limits.brokenIn(example.judged()).stream())
                     .findFirst()
                     .map(finding -> story(example, finding))
                     .orElse(List.of(cause())));
@@ -199,7 +201,7 @@ sealed interface TaskFailure {
     }
 
     private static Stream<String> steps(Specimen run, Finding finding) {
-        return run.judged().stories().steps(finding).stream()
+        return new Stories(run.judged()).steps(finding).stream()
                 .map(step -> "  " + SimTime.moment(step.atNanos()) + "  " + step.text());
     }
 }

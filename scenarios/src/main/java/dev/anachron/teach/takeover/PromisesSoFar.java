@@ -4,6 +4,8 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Limits;
+import dev.anachron.report.Stories;
 import dev.anachron.run.blame.StoryCauses;
 
 import java.util.Comparator;
@@ -30,7 +32,7 @@ public final class PromisesSoFar {
 
     /** The promises that were put to the test, the best known first. An exercise's goal precedes them all. */
     public static List<Finding> of(Judged judged, boolean ended) {
-        return Stream.concat(judged.limits().stream(), judged.findings().stream())
+        return Stream.concat(Limits.brokenIn(judged).stream(), judged.findings().stream())
                 .filter(finding -> finding.verdict().tested()
                         && (ended || !EVENTUAL.contains(finding.checker())))
                 .filter(finding -> finding.status() != Status.UNKNOWN
@@ -45,7 +47,7 @@ public final class PromisesSoFar {
 
     /** The story of a broken promise, or else its proof. */
     public static List<Evidence> story(Judged judged, Finding broken) {
-        List<Evidence> story = StoryCauses.of(judged).stories().steps(broken);
+        List<Evidence> story = new Stories(StoryCauses.of(judged)).steps(broken);
         return story.isEmpty() ? broken.verdict().evidence() : story;
     }
 }

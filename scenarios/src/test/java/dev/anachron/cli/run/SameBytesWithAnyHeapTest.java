@@ -10,6 +10,7 @@ import dev.anachron.load.Source;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.Stories;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFiles;
 import dev.anachron.run.Progress;
@@ -71,7 +72,7 @@ class SameBytesWithAnyHeapTest {
             Report kept = report(scenario, memory);
             Judged first = kept.variants().get(0);
             assertThat(first.variant().setup().cluster().protocol().name()).isEqualTo(protocol);
-            assertThat(first.findings()).anyMatch(first.stories()::hasStory);
+            assertThat(first.findings()).anyMatch(new Stories(first)::hasStory);
             Map<String, String> expected = outputs(kept);
             assertThat(expected.keySet()).contains("report.html", "report.json");
             for (int room : new int[] {0, (int) first.run().trace().events().size() - 1}) {

@@ -15,6 +15,7 @@ import dev.anachron.report.BlameText;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
@@ -55,7 +56,7 @@ class CatalogueOutagesTest {
             Run run = Simulation.run(variant.setup(), seed);
             Judged judged =
                     Judgement.check(List.of(new Simulated(variant, run))).get(0);
-            for (Finding finding : judged.stories().unanswered()) {
+            for (Finding finding : new Stories(judged).unanswered()) {
                 Limit limit = Limits.of(variant.expectations()).stream()
                         .filter(one -> one.measure().name().equals(finding.checker()))
                         .findFirst()
@@ -97,7 +98,7 @@ class CatalogueOutagesTest {
                         List.of(new Simulated(one, Simulation.run(one.setup(), scenario.seed()))))
                 .get(0);
         Blame blame = Objects.requireNonNull(
-                Blaming.of(judged, judged.limits().get(0)).blame());
+                Blaming.of(judged, Limits.brokenIn(judged).get(0)).blame());
         assertThat(BlameText.of(blame)).isEqualTo(told);
     }
 
@@ -136,8 +137,8 @@ class CatalogueOutagesTest {
         Judged judged = Judgement.check(
                         List.of(new Simulated(told, Simulation.run(told.setup(), scenario.seed()))))
                 .get(0);
-        assertThat(judged.stories().unanswered().stream()
-                        .flatMap(finding -> judged.stories().steps(finding).stream())
+        assertThat(new Stories(judged).unanswered().stream()
+                        .flatMap(finding -> new Stories(judged).steps(finding).stream())
                         .map(Evidence::text)
                         .collect(Collectors.joining("\n")))
                 .contains(cause);

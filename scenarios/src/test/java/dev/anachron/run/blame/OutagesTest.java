@@ -14,6 +14,8 @@ import dev.anachron.load.Source;
 import dev.anachron.report.Blame;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Limits;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.Counterfactual.Answer;
@@ -59,9 +61,9 @@ class OutagesTest {
     void theStoryNamesTheCause(String settings, String fault, String step, String cause)
             throws InvalidScenarioException {
         Judged judged = run(SILENT.formatted(settings == null ? "" : settings, fault));
-        Finding finding = judged.stories().unanswered().get(0);
+        Finding finding = new Stories(judged).unanswered().get(0);
         assertThat(finding.promise()).isEqualTo("unavailable-for < 2s");
-        String story = judged.stories().steps(finding).stream()
+        String story = new Stories(judged).steps(finding).stream()
                 .map(one -> one.text())
                 .collect(Collectors.joining("\n"));
         assertThat(story).contains(step).contains(cause);
@@ -71,11 +73,11 @@ class OutagesTest {
     @Test
     void theFaultThatMadeItMuchWorseIsNamed() throws InvalidScenarioException {
         Judged judged = run(SILENT.formatted("", "crash: [n1, n2]").replace("< 2s", "< 10ms"));
-        Finding finding = judged.limits().get(0);
+        Finding finding = Limits.brokenIn(judged).get(0);
         assertThat(Objects.requireNonNull(Blaming.of(judged, finding).blame()).enough())
                 .containsExactly(List.of(2));
         Judged told = StoryCauses.of(judged);
-        assertThat(told.stories().steps(finding))
+        assertThat(new Stories(told).steps(finding))
                 .anySatisfy(step -> assertThat(step.text()).isEqualTo("n1 and n2 crashed."));
     }
 
@@ -92,10 +94,10 @@ class OutagesTest {
         String yaml = SILENT.formatted("", fault);
         Judged judged = run(yaml);
         Blame blame = Objects.requireNonNull(
-                Blaming.of(judged, judged.limits().get(0)).blame());
+                Blaming.of(judged, Limits.brokenIn(judged).get(0)).blame());
         List<Integer> needed = new ArrayList<>();
         for (int number = 1; number <= 3; number++) {
-            if (run(yaml, "faults." + number + "=none").limits().isEmpty()) {
+            if (Limits.brokenIn(run(yaml, "faults." + number + "=none")).isEmpty()) {
                 needed.add(number - 1);
             }
         }
@@ -116,7 +118,7 @@ class OutagesTest {
                 faults: [{ at: 1s, for: 800ms, crash: n3 }, { at: 2100ms, for: 600ms, pause: n2 }]
                 expect: { unavailable-for: "< 300ms" }
                 """));
-        assertThat(told.stories().steps(told.limits().get(0)))
+        assertThat(new Stories(told).steps(Limits.brokenIn(told).get(0)))
                 .last()
                 .extracting(Evidence::text)
                 .asString()
@@ -135,7 +137,7 @@ class OutagesTest {
                 expect: { unavailable-for: "< 300ms" }
                 """;
         Judged told = StoryCauses.of(run(yaml));
-        Finding outage = told.limits().get(0);
+        Finding outage = Limits.brokenIn(told).get(0);
         Judged crash = run(yaml, "faults=[{ at: 2800ms, crash: n1 }]");
 
         assertThat(told.causes(outage).reruns())
@@ -150,7 +152,7 @@ class OutagesTest {
     void anOutageShrinksToOneWithTheSameCause() throws InvalidScenarioException {
         Judged crash = run(SILENT.formatted("", "crash: [n1, n2]"));
         Judged loss = run(SILENT.formatted("", "loss: { share: 100%, from: c1 }"));
-        Counterfactual question = Counterfactual.of(crash.limits().get(0), crash);
+        Counterfactual question = Counterfactual.of(Limits.brokenIn(crash).get(0), crash);
         assertThat(question.answerFor(loss.variant().setup())).isEqualTo(Answer.BROKEN);
         Counterfactual kind = question.ofTheSameKind(crash);
         assertThat(kind.answerFor(loss.variant().setup())).isEqualTo(Answer.OTHERWISE);
@@ -163,7 +165,7 @@ class OutagesTest {
                 .scenario();
         Variant variant = scenario.variants().get(1);
         Judged judged = judge(variant, scenario.seed());
-        Finding elections = judged.limits().get(0);
+        Finding elections = Limits.brokenIn(judged).get(0);
         assertThat(elections.promise()).isEqualTo("elections <= 1");
         assertThat(Objects.requireNonNull(Blaming.of(judged, elections).blame()).enough())
                 .containsExactly(List.of(0));

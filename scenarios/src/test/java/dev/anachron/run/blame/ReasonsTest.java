@@ -9,6 +9,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
@@ -192,8 +193,8 @@ class ReasonsTest {
         Judged judged = Judgement.check(List.of(
                         new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))))
                 .get(0);
-        return Stream.of(judged.stories().unanswered().get(0))
-                .map(judged.stories()::steps)
+        return Stream.of(new Stories(judged).unanswered().get(0))
+                .map(new Stories(judged)::steps)
                 .map(steps -> steps.stream().map(Evidence::text).collect(Collectors.joining("\n")))
                 .findFirst()
                 .orElseThrow();

@@ -13,6 +13,7 @@ import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.protocol.raft.RaftProtocol;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Stories;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.parallel.Elsewhere;
@@ -149,7 +150,7 @@ class HuntTest {
                 Judged judged =
                         Specimen.of(EditableScenario.of(found.yaml()), stores).judged();
                 story = new Claims(
-                        judged.stories().claims(judged.stories().explained().get(0)));
+                        new Stories(judged).claims(new Stories(judged).explained().get(0)));
             }
         }
         assertThat(story.list()).hasAtLeastOneElementOfType(EventClaim.Unaware.class);

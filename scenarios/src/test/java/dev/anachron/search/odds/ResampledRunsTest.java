@@ -10,6 +10,7 @@ import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Odds;
+import dev.anachron.report.ViolationRanking;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
@@ -58,10 +59,10 @@ class ResampledRunsTest {
     void aViolationIsDecidedWhenTheMessageThatComesTooLateIsSent() {
         Judged stale = LongStream.rangeClosed(1, 20)
                 .mapToObj(ResampledRunsTest::run)
-                .filter(judged -> judged.mostTelling().isPresent())
+                .filter(judged -> ViolationRanking.mostTelling(judged).isPresent())
                 .findFirst()
                 .orElseThrow();
-        Finding finding = stale.mostTelling().orElseThrow();
+        Finding finding = ViolationRanking.mostTelling(stale).orElseThrow();
         Odds odds = ResampledRuns.of(stale, finding, 60);
 
         assertThat(odds.points().get(0).violated().value()).isBetween(0.3, 0.7);

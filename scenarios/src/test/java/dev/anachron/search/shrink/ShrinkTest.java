@@ -14,6 +14,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.ViolationRanking;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.bounded.FailureSignature;
@@ -233,7 +234,7 @@ class ShrinkTest {
 
     private static Broken broken(Loaded loaded) {
         Judged judged = judged(loaded);
-        return new Broken(loaded, judged, judged.mostTelling().orElseThrow());
+        return new Broken(loaded, judged, ViolationRanking.mostTelling(judged).orElseThrow());
     }
 
     private static Shrunk shrink(Broken broken, int runs, int jobs) {

@@ -13,6 +13,7 @@ import dev.anachron.load.Source;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.LessonScript.LessonStep;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Vacuity;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
@@ -51,7 +52,7 @@ class LessonScriptsTest {
     void noExpectationIsVacuous() {
         LESSONS.forEach((name, lesson) -> assertThat(judged(lesson))
                 .as(name)
-                .allMatch(run -> run.vacuity().untested().isEmpty()));
+                .allMatch(run -> new Vacuity(run).untested().isEmpty()));
     }
 
     /** These few steps could not violate the promise, so an expectation would be vacuous. */

@@ -2,6 +2,7 @@ package dev.anachron.picture.view.chart;
 
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Judged;
+import dev.anachron.report.ShownFinding;
 import dev.anachron.report.Texts;
 
 import java.util.List;
@@ -51,7 +52,7 @@ public abstract class Chart extends ChartKind {
     /** The texts around a chart. Its title is the run's finding if the chart shows that measure, and otherwise the chart's name. */
     protected Figure.Heading heading(
             Judged judged, Predicate<String> shows, List<String> details, String notice) {
-        return judged.shown()
+        return ShownFinding.of(judged)
                 .filter(finding -> shows.test(finding.checker()))
                 .map(finding -> findingHeading(judged, finding.verdict().reason(), details, notice))
                 .orElseGet(() -> TitleWords.heading("", title(judged), details, notice));

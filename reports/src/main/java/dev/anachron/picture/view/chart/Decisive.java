@@ -20,6 +20,9 @@ import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.DescriptionParts;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Proof;
+import dev.anachron.report.ShownFinding;
+import dev.anachron.report.Stories;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -45,7 +48,7 @@ public record Decisive(long atNanos, String words) {
      * promises were kept, the end of a fault that had an effect.
      */
     public static List<Decisive> of(Judged judged) {
-        return judged.shown()
+        return ShownFinding.of(judged)
                 .map(finding -> ofViolation(judged, finding))
                 .orElseGet(() -> withoutViolation(judged));
     }
@@ -53,7 +56,7 @@ public record Decisive(long atNanos, String words) {
     private static List<Decisive> ofViolation(Judged judged, Finding finding) {
         List<Evidence> proof = finding.verdict().evidence();
         Optional<ReplicationClaim.Gone> gone =
-                new Claims(judged.stories().claims(finding)).last(ReplicationClaim.Gone.class);
+                new Claims(new Stories(judged).claims(finding)).last(ReplicationClaim.Gone.class);
         if (finding.verdict().violation() instanceof Violation.LostWrite lost
                 && gone.isPresent()
                 && gone.get().atNanos() > lost.write().returnedNanos()) {
@@ -64,7 +67,7 @@ public record Decisive(long atNanos, String words) {
                             gone.get().atNanos(),
                             "it is gone from " + NodeId.list(gone.get().nodes())));
         }
-        long last = judged.proof(finding).brokenNanos();
+        long last = new Proof(judged, finding).brokenNanos();
         Evidence end = proof.stream()
                 .filter(evidence ->
                         evidence.operation() >= 0 || !evidence.parties().isEmpty())
@@ -102,7 +105,7 @@ public record Decisive(long atNanos, String words) {
 
     /** {@code linearizable is violated}, or the number that the story is about; empty without either. */
     public static String broken(Judged judged) {
-        return judged.shown()
+        return ShownFinding.of(judged)
                 .map(finding -> judged.findings().contains(finding)
                         ? PromiseNouns.of(finding.checker()) + " is violated"
                         : finding.verdict().reason())
@@ -113,7 +116,7 @@ public record Decisive(long atNanos, String words) {
     private static String brief(Judged judged, Finding finding, Evidence evidence) {
         if (evidence.operation() >= 0) {
             Operation operation = judged.history().operation(evidence.operation());
-            boolean lost = judged.proof(finding).violation() instanceof Violation.LostWrite;
+            boolean lost = new Proof(judged, finding).violation() instanceof Violation.LostWrite;
             if (operation.command() instanceof Command.Transaction) {
                 return operation.client().owner() + "'s transaction"
                         + (lost ? " was acknowledged" : "");

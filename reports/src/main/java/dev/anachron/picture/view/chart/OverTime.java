@@ -13,6 +13,7 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Proof;
 import dev.anachron.report.SetUpLine;
 import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Texts;
@@ -56,7 +57,7 @@ public final class OverTime {
     public static Set<Integer> violating(Judged judged) {
         return BrokenPromises.named(Findings.names(judged.findings(), Status.INVALID)).stream()
                 .flatMap(promise -> Findings.named(judged, promise).stream())
-                .flatMap(finding -> judged.proof(finding).wrong().stream())
+                .flatMap(finding -> new Proof(judged, finding).wrong().stream())
                 .filter(wrong ->
                         SimilarViolations.staleReads(judged.dossier()).noneMatch(wrong::equals))
                 .map(Operation::id)

@@ -11,6 +11,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Rivals;
 import dev.anachron.report.RunSummary;
+import dev.anachron.report.Stories;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.States;
 
@@ -35,7 +36,7 @@ public sealed interface StoryPair {
 
     private static List<Claim> story(Judged judged, RunSummary summary) {
         return Optional.ofNullable(summary.variant(judged).explained())
-                .map(judged.stories()::claims)
+                .map(new Stories(judged)::claims)
                 .orElse(List.of());
     }
 

@@ -6,9 +6,9 @@ import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.comparison.DotPlot;
+import dev.anachron.report.EarlyFault;
 import dev.anachron.report.Grouping;
 import dev.anachron.report.Texts;
-import dev.anachron.report.UnmeasuredTime;
 import dev.anachron.report.Warning;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Curves;
@@ -124,7 +124,7 @@ public final class SweepCharts {
     /** Warns of the settings whose numbers look too good because a fault came before measuring began; mostly empty. */
     private static String warnings(Summary summary) {
         Map<String, List<Warning>> byName = new LinkedHashMap<>();
-        List<Warning> early = List.of(new Warning(UnmeasuredTime.EARLY_FAULT, false));
+        List<Warning> early = List.of(new Warning(EarlyFault.OF_SWEEP, false));
         for (Tally tally : summary.tallies()) {
             boolean flatters = tally.tableMean(TableNumbers.EARLY_FAULT) > 0;
             byName.put(summary.curves().answer().name(tally.cell()), flatters ? early : List.of());

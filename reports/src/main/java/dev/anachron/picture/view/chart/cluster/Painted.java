@@ -15,6 +15,7 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
 import dev.anachron.report.NodeStatus;
+import dev.anachron.report.ShownFinding;
 import dev.anachron.report.Texts;
 
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ final class Painted {
                             client -> busiestNodeNumber(client, judged, history)))
                     .toList();
         }
-        return judged.shown().stream()
+        return ShownFinding.of(judged).stream()
                 .flatMap(finding -> finding.verdict().evidence().stream())
                 .filter(evidence ->
                         evidence.operation() >= 0 && evidence.operation() < history.size())

@@ -9,6 +9,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
+import dev.anachron.report.ShownFinding;
 import dev.anachron.report.Texts;
 
 import java.util.Comparator;
@@ -52,7 +53,7 @@ public final class LatencyChart extends Chart {
     /** Whether a variant's finding is a latency of this kind. */
     public static boolean isAsked(OperationKind kind, List<Judged> variants) {
         return variants.stream()
-                .flatMap(judged -> judged.shown().stream())
+                .flatMap(judged -> ShownFinding.of(judged).stream())
                 .anyMatch(finding -> isLatency(kind, finding.checker()));
     }
 
@@ -67,7 +68,7 @@ public final class LatencyChart extends Chart {
         ClientGroups groups = ClientGroups.coloured(variants);
         Figure band = new LatencyMarks(kind, judged, variants, groups)
                 .band(groups.names(), OverTime.LONGEST_NAME);
-        String title = judged.shown()
+        String title = ShownFinding.of(judged)
                 .filter(finding -> isLatency(kind, finding.checker()))
                 .map(finding -> finding.verdict().reason())
                 .orElse(Texts.capital(kind.noun()) + " latency over time");

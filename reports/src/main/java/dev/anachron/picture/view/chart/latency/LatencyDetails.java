@@ -7,7 +7,7 @@ import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.report.Judged;
-import dev.anachron.report.LoadNotices;
+import dev.anachron.report.UnmeasuredTime;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ record LatencyDetails(Judged judged, List<RequestAccount> kinds) {
                 .toList();
         return List.of(
                 Enumerations.all(counts)
-                        + LoadNotices.window(judged).map(time -> " " + time).orElse("")
+                        + UnmeasuredTime.windowText(judged).map(time -> " " + time).orElse("")
                         + (troubles.isEmpty()
                                 ? ", all answered."
                                 : ", of which " + Enumerations.all(troubles) + "."),

@@ -15,6 +15,7 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Proof;
 import dev.anachron.report.Report;
+import dev.anachron.report.ShownFinding;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -116,11 +117,11 @@ public final class SameMomentComparison extends Comparison {
     private static Optional<Breach> breach(Judged judged) {
         List<Operation> history = judged.operations();
         List<Operation> proof =
-                judged.shown().map(judged::proof).map(Proof::operations).orElse(List.of());
+                ShownFinding.of(judged).map(finding -> new Proof(judged, finding)).map(Proof::operations).orElse(List.of());
         if (proof.isEmpty()) {
             return Optional.empty();
         }
-        long at = judged.proof(judged.shown().orElseThrow()).brokenNanos();
+        long at = new Proof(judged, ShownFinding.of(judged).orElseThrow()).brokenNanos();
         List<Breach> fitting = BEFORE_MILLIS.stream()
                 .map(before ->
                         new Breach(judged, proof, Math.max(0, at - SimTime.millis(before)), at))
@@ -135,7 +136,7 @@ public final class SameMomentComparison extends Comparison {
         Map<String, List<Span>> spansByKind = new LinkedHashMap<>();
         for (Judged judged : variants) {
             SortedSet<Integer> stale = OperationsChart.stale(judged);
-            Optional<Operation> wrong = judged.shown().map(judged::proof).flatMap(Proof::wrong);
+            Optional<Operation> wrong = ShownFinding.of(judged).map(finding -> new Proof(judged, finding)).flatMap(Proof::wrong);
             for (NodeId client : breach.clients()) {
                 List<Operation> ofClient =
                         judged.dossier().byClient().getOrDefault(client, List.of());
