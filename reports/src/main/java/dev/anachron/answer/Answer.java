@@ -1,8 +1,8 @@
 package dev.anachron.answer;
 
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
-import dev.anachron.report.Warning;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.warning.Warning;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Sentence;

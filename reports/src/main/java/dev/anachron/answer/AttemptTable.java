@@ -3,10 +3,10 @@ package dev.anachron.answer;
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
-import dev.anachron.report.ElectionAttempt;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
-import dev.anachron.report.StagedElections;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.election.ElectionAttempt;
+import dev.anachron.report.election.StagedElections;
 
 import java.util.ArrayList;
 import java.util.HashMap;

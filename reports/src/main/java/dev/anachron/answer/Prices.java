@@ -13,7 +13,7 @@ import dev.anachron.comparison.Row.Setting;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Steps;
+import dev.anachron.report.script.Steps;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,8 +3,8 @@ package dev.anachron.answer;
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
-import dev.anachron.report.Warning;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.warning.Warning;
 
 import java.util.ArrayList;
 import java.util.List;

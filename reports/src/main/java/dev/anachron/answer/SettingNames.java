@@ -5,7 +5,7 @@ import dev.anachron.answer.Table.Column;
 import dev.anachron.comparison.ComparisonTable;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row.Setting;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 
 import java.util.List;
 import java.util.stream.Stream;

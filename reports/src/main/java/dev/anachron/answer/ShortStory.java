@@ -8,10 +8,10 @@ import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.ShortAnswer;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.explain.text.Narrator;
-import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
-import dev.anachron.report.RerunSentences;
-import dev.anachron.report.Stories;
+import dev.anachron.report.story.RerunSentences;
+import dev.anachron.report.story.Stories;
+import dev.anachron.report.violation.Focus;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -5,9 +5,9 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
-import dev.anachron.report.Steps;
-import dev.anachron.report.Steps.StepResult;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.script.Steps;
+import dev.anachron.report.script.Steps.StepResult;
 
 import java.util.ArrayList;
 import java.util.Iterator;

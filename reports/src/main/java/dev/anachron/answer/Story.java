@@ -2,13 +2,13 @@ package dev.anachron.answer;
 
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.Waits;
-import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
-import dev.anachron.report.RunSummary;
-import dev.anachron.report.Stories;
-import dev.anachron.report.Texts;
-import dev.anachron.report.VariantSummary;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.story.Stories;
+import dev.anachron.report.summary.RunSummary;
+import dev.anachron.report.summary.VariantSummary;
+import dev.anachron.report.text.Texts;
+import dev.anachron.report.violation.Focus;
 
 import java.util.List;
 import java.util.Optional;

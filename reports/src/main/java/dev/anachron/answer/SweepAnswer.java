@@ -2,10 +2,10 @@ package dev.anachron.answer;
 
 import dev.anachron.base.Counts;
 import dev.anachron.check.words.PromiseNouns;
-import dev.anachron.report.BrokenPromises;
-import dev.anachron.report.SearchOutcome;
-import dev.anachron.report.Texts;
-import dev.anachron.report.Warning;
+import dev.anachron.report.harm.BrokenPromises;
+import dev.anachron.report.search.SearchOutcome;
+import dev.anachron.report.text.Texts;
+import dev.anachron.report.warning.Warning;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 

@@ -12,7 +12,7 @@ import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;

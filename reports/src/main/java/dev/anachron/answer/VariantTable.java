@@ -13,7 +13,7 @@ import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

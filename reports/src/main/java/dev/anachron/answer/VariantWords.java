@@ -1,10 +1,10 @@
 package dev.anachron.answer;
 
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.report.Harm;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
-import dev.anachron.report.Texts;
+import dev.anachron.report.harm.Harm;
+import dev.anachron.report.text.Texts;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.comparison.Row.Setting;
 import dev.anachron.report.Grouping;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;

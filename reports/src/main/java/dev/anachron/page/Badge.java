@@ -4,7 +4,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.report.Findings;
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.SearchOutcome;
 
 /**
  * A status label in the page, such as "✓ met". It has a symbol, so that its meaning does not depend on colour alone.

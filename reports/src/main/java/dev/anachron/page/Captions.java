@@ -5,8 +5,8 @@ import dev.anachron.page.VariantView.Parties;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Steps;
-import dev.anachron.report.Steps.StepResult;
+import dev.anachron.report.script.Steps;
+import dev.anachron.report.script.Steps.StepResult;
 import dev.anachron.scenario.Scenario;
 
 import java.util.ArrayDeque;

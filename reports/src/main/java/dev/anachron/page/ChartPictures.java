@@ -6,7 +6,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ChartKind;
 import dev.anachron.picture.view.chart.Comparisons;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -17,8 +17,8 @@ import dev.anachron.picture.view.ValueColours;
 import dev.anachron.picture.view.messages.DiagramPicture;
 import dev.anachron.picture.view.messages.DiagramRow;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
-import dev.anachron.report.SetUpLine;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.content.SetUpLine;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.scenario.SetupValue;
 

@@ -3,7 +3,7 @@ package dev.anachron.page;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
-import dev.anachron.report.Focus;
+import dev.anachron.report.violation.Focus;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;

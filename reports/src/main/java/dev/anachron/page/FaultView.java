@@ -3,8 +3,8 @@ package dev.anachron.page;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.observation.FaultReport;
-import dev.anachron.report.FaultEffects;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
+import dev.anachron.report.vacuity.FaultEffects;
 
 import java.util.List;
 import java.util.Map;

@@ -8,9 +8,9 @@ import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.TextStyle;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
-import dev.anachron.report.SetUpLine;
-import dev.anachron.report.Texts;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.content.SetUpLine;
+import dev.anachron.report.text.Texts;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -19,12 +19,12 @@ import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.story.HistoryDiagram;
 import dev.anachron.picture.view.summary.SummaryPicture;
 import dev.anachron.report.Findings;
-import dev.anachron.report.HistoryReport;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.SetUpLine;
-import dev.anachron.report.SimilarViolations;
-import dev.anachron.report.Texts;
+import dev.anachron.report.content.HistoryReport;
+import dev.anachron.report.content.SetUpLine;
+import dev.anachron.report.text.Texts;
+import dev.anachron.report.violation.SimilarViolations;
 
 import java.util.ArrayList;
 import java.util.List;

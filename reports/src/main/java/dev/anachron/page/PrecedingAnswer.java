@@ -7,8 +7,8 @@ import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
 import dev.anachron.picture.view.timeline.CloseUp;
-import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
+import dev.anachron.report.violation.Focus;
 
 import java.util.ArrayList;
 import java.util.List;

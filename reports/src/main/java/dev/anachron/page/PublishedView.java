@@ -3,8 +3,8 @@ package dev.anachron.page;
 import dev.anachron.base.Lists;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
-import dev.anachron.report.Report;
-import dev.anachron.report.Texts;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.text.Texts;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
 

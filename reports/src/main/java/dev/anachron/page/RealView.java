@@ -8,11 +8,11 @@ import dev.anachron.check.Verdict;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.RealBesideSimulated;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Texts;
 import dev.anachron.report.real.Quantity;
 import dev.anachron.report.real.RealComparison;
 import dev.anachron.report.real.RealComparison.Variant;
 import dev.anachron.report.real.RunSample;
+import dev.anachron.report.text.Texts;
 import dev.anachron.spi.Spelling;
 
 import java.util.Collections;

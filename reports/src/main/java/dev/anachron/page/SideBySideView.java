@@ -4,7 +4,7 @@ import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.figure.Aligned;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Grouping;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,7 +7,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
 import dev.anachron.report.Grouping;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 
 import java.util.Base64;
 import java.util.Comparator;

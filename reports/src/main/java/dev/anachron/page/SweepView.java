@@ -12,7 +12,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.comparison.PinnedNames;
 import dev.anachron.picture.view.sweep.SweepCharts;
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Paired;

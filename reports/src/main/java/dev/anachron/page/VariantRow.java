@@ -5,8 +5,8 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
-import dev.anachron.report.Texts;
-import dev.anachron.report.Vacuity;
+import dev.anachron.report.text.Texts;
+import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.scenario.Expectation.Written;
 
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.anachron.player;
 
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.report.NodeStatus;
+import dev.anachron.report.messages.NodeStatus;
 
 import java.util.List;
 

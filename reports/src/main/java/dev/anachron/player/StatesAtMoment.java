@@ -6,7 +6,7 @@ import dev.anachron.player.Film.Window;
 import dev.anachron.player.NodeStates.Holding;
 import dev.anachron.player.NodeStates.Log;
 import dev.anachron.player.NodeStates.Steps;
-import dev.anachron.report.NodeStatus;
+import dev.anachron.report.messages.NodeStatus;
 import dev.anachron.spi.NodeState.Meaning;
 import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;

@@ -6,7 +6,7 @@ import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
 import dev.anachron.player.NodeStates.Holding;
 import dev.anachron.report.Judged;
-import dev.anachron.report.ShownFinding;
+import dev.anachron.report.harm.ShownFinding;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.anachron.player;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.report.DescriptionParts;
+import dev.anachron.report.text.DescriptionParts;
 import dev.anachron.spi.Timer;
 import dev.anachron.trace.States;
 

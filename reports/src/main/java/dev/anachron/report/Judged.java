@@ -12,6 +12,8 @@ import dev.anachron.explain.Causes;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.observation.FaultReport;
+import dev.anachron.report.blame.Blame;
+import dev.anachron.report.blame.Odds;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;

@@ -94,7 +94,7 @@ public final class Limits {
     }
 
     /** The finding of a limit that the run exceeds. */
-    static Optional<Finding> broken(Judged judged, Limit limit) {
+    public static Optional<Finding> broken(Judged judged, Limit limit) {
         String name = limit.measure().name();
         return Findings.measured(judged, name)
                 .filter(measured -> !Double.isNaN(measured.value()))

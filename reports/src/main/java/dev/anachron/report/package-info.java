@@ -1,8 +1,6 @@
 /**
- * The content of reports: runs and their verdicts, as values.
- *
- * <p>An author's answer is hidden when the set-up changes. It is not enough that the expectations are still met, since
- * the answer may claim more than they check.
+ * One run with its verdicts and measures, as a value: {@link Judged}. The packages below this one
+ * interpret it, and form no cycle.
  */
 @NullMarked
 package dev.anachron.report;

@@ -1,7 +1,7 @@
 package dev.anachron.result;
 
 import dev.anachron.page.HistoryView;
-import dev.anachron.report.HistoryReport;
+import dev.anachron.report.content.HistoryReport;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.anachron.result;
 
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
-import dev.anachron.report.JarChecksum;
+import dev.anachron.report.content.JarChecksum;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

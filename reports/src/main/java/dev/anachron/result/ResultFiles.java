@@ -3,7 +3,7 @@ package dev.anachron.result;
 import dev.anachron.engine.Run;
 import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.anachron.comparison.Phase;
 import dev.anachron.comparison.RunCounts;
 import dev.anachron.comparison.RunCounts.InPhase;
 import dev.anachron.comparison.RunCounts.Waits;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 import dev.anachron.trace.FaultType;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.anachron.result;
 
 import dev.anachron.base.Lists;
-import dev.anachron.report.JarChecksum;
+import dev.anachron.report.content.JarChecksum;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.anachron.sweep;
 
 import dev.anachron.check.measure.Elections;
 import dev.anachron.check.measure.Waits;
-import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Known;
+import dev.anachron.report.harm.BrokenPromises;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.anachron.sweep;
 
-import dev.anachron.report.JarChecksum;
+import dev.anachron.report.content.JarChecksum;
 import dev.anachron.scenario.Legend;
 
 import java.util.List;

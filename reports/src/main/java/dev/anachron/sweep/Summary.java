@@ -3,7 +3,7 @@ package dev.anachron.sweep;
 import dev.anachron.base.SimTime;
 import dev.anachron.comparison.ComparisonTable;
 import dev.anachron.comparison.ResultTables;
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.SearchOutcome;
 
 import java.util.ArrayList;
 import java.util.HashMap;

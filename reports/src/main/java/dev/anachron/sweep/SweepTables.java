@@ -13,8 +13,8 @@ import dev.anachron.comparison.Row;
 import dev.anachron.comparison.Row.Requests;
 import dev.anachron.comparison.Row.Setting;
 import dev.anachron.report.Known;
-import dev.anachron.report.NamedHarms;
 import dev.anachron.report.Subject;
+import dev.anachron.report.harm.NamedHarms;
 
 import java.util.ArrayList;
 import java.util.Collection;

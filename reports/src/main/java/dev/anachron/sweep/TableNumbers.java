@@ -8,7 +8,7 @@ import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.Outcome.Unserved;
 import dev.anachron.report.Judged;
-import dev.anachron.report.UnmeasuredTime;
+import dev.anachron.report.measure.UnmeasuredTime;
 import dev.anachron.trace.RoleSpan;
 import java.io.Serializable;
 import java.util.ArrayList;

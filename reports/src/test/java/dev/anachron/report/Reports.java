@@ -1,5 +1,8 @@
 package dev.anachron.report;
 
+import dev.anachron.report.content.Derived;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.summary.RunSummary;
 import dev.anachron.scenario.Scenario;
 
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.anachron.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.FailureCount;
-import dev.anachron.report.BrokenPromises;
+import dev.anachron.report.harm.BrokenPromises;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.RunLine;

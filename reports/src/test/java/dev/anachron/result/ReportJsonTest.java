@@ -8,7 +8,7 @@ import dev.anachron.page.ReportPage;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.view.chart.SampleElections;
 import dev.anachron.picture.view.chart.SampleRuns;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -28,7 +28,7 @@ class StoredResultTest {
         assertThat(stored.variants().get(0).verdicts()).containsEntry("linearizable", "invalid");
     }
 
-    private static String hash(dev.anachron.report.Report report, int variant) {
+    private static String hash(dev.anachron.report.content.Report report, int variant) {
         return report.variants().get(variant).run().trace().hash();
     }
 

@@ -3,7 +3,7 @@ package dev.anachron.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.scenario.Expectation.Written;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.How;

@@ -2,8 +2,8 @@ package dev.anachron.lab;
 
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.report.Doubt;
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.Doubt;
+import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.run.Runs;

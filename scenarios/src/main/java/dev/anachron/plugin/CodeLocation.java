@@ -1,6 +1,6 @@
 package dev.anachron.plugin;
 
-import dev.anachron.report.JarChecksum;
+import dev.anachron.report.content.JarChecksum;
 import dev.anachron.result.Sha256;
 import java.io.File;
 import java.io.IOException;

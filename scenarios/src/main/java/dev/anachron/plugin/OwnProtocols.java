@@ -6,7 +6,7 @@ import dev.anachron.program.Program;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.program.language.MissingToolException;
 import dev.anachron.protocol.Protocols;
-import dev.anachron.report.JarChecksum;
+import dev.anachron.report.content.JarChecksum;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Settings;

@@ -5,7 +5,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultDraft;

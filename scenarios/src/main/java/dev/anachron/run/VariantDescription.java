@@ -1,7 +1,7 @@
 package dev.anachron.run;
 
 import dev.anachron.base.ControlCharacters;
-import dev.anachron.report.SetUpLine;
+import dev.anachron.report.content.SetUpLine;
 import dev.anachron.scenario.FaultLine;
 import dev.anachron.scenario.Legend;
 import dev.anachron.scenario.Scenario.Variant;

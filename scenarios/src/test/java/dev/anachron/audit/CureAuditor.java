@@ -3,13 +3,13 @@ package dev.anachron.audit;
 import dev.anachron.answer.VariantHeadline;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.words.MeasureSentences;
-import dev.anachron.report.ComparedSubject;
-import dev.anachron.report.Failure;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
-import dev.anachron.report.LongestOutage;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.contrast.ComparedSubject;
+import dev.anachron.report.contrast.Failure;
+import dev.anachron.report.measure.LongestOutage;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -4,7 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Steps;
+import dev.anachron.report.script.Steps;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.trace.TraceEvent.Delivered;

@@ -6,7 +6,7 @@ import dev.anachron.engine.SecondLook;
 import dev.anachron.explain.ReplicationClaim.Merged;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Stories;
+import dev.anachron.report.story.Stories;
 import dev.anachron.trace.States.LocalValue;
 import dev.anachron.trace.TraceEvent;
 

@@ -16,7 +16,7 @@ import dev.anachron.load.Source;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Stories;
+import dev.anachron.report.story.Stories;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;

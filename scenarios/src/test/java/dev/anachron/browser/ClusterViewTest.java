@@ -13,7 +13,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.page.PageView;
 import dev.anachron.player.FilmText;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.store.TraceStores;

@@ -12,7 +12,7 @@ import dev.anachron.library.Library;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.result.SiteFolder;
 import dev.anachron.search.sweep.Experiment;
 import dev.anachron.teach.course.Courses;

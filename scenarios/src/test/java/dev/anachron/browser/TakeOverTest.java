@@ -13,7 +13,7 @@ import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.ReportPage.Place;
 import dev.anachron.player.FilmText;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.teach.course.ChallengePage;

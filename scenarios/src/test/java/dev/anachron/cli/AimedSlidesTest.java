@@ -16,7 +16,7 @@ import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.player.HeldSpans;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Reports;

@@ -14,7 +14,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.view.chart.visibility.VisibilityComparison;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import dev.anachron.load.Source;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.picture.model.Text;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.report.messages.SlideContent;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;

@@ -9,8 +9,8 @@ import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.report.Known;
-import dev.anachron.report.Report;
 import dev.anachron.report.Subject;
+import dev.anachron.report.content.Report;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,8 +2,8 @@ package dev.anachron.cli;
 
 import static java.util.Map.entry;
 
-import dev.anachron.report.Report;
-import dev.anachron.report.Warning;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.warning.Warning;
 import java.util.List;
 import java.util.Map;
 

@@ -7,7 +7,7 @@ import dev.anachron.explain.Conclusion;
 import dev.anachron.picture.view.chart.availability.AvailabilityChart;
 import dev.anachron.picture.view.chart.staleness.StalenessChart;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Stories;
+import dev.anachron.report.story.Stories;
 
 /** Verdicts, numbers, stories and the titles of charts agree with each other. */
 final class ContradictionsJudge implements Judge {

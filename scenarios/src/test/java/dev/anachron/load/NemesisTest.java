@@ -15,7 +15,7 @@ import dev.anachron.load.section.Parties;
 import dev.anachron.load.yaml.Span;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
-import dev.anachron.report.Vacuity;
+import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;

@@ -2,7 +2,7 @@ package dev.anachron.page;
 
 import dev.anachron.picture.view.Slide;
 import dev.anachron.picture.view.ValueColours;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.report.messages.MessageDiagram;
 
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Text;
 import dev.anachron.picture.view.comparison.DotPlot;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.shown.DiagramsAreTrueTest;

@@ -14,7 +14,7 @@ import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Text;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 
 import java.util.ArrayList;
 import java.util.List;

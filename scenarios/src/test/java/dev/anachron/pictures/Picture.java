@@ -8,13 +8,13 @@ import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.PictureKind;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Pictured;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.report.messages.Cause;
 import dev.anachron.report.messages.Cure;
 import dev.anachron.report.messages.DiagramChoice;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.report.messages.SlideContent;
+import dev.anachron.report.summary.Pictured;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.anachron.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
-import dev.anachron.report.Warnings;
+import dev.anachron.report.warning.Warnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

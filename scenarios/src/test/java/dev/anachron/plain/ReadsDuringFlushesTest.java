@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Warnings;
+import dev.anachron.report.warning.Warnings;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;

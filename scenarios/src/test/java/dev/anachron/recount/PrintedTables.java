@@ -7,7 +7,7 @@ import dev.anachron.answer.Table;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.recount.Recount.RowKey;
-import dev.anachron.report.BrokenPromises;
+import dev.anachron.report.harm.BrokenPromises;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

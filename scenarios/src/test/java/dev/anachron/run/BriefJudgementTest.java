@@ -12,7 +12,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
-import dev.anachron.report.Vacuity;
+import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.trace.InsightEvents;

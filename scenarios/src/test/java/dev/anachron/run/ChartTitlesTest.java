@@ -8,7 +8,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.latency.LatencyChart;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.scenario.Scenario;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

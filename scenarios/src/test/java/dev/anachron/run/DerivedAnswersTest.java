@@ -11,7 +11,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.knob.Knob;
 import dev.anachron.page.PageView;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;

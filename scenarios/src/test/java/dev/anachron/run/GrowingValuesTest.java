@@ -16,7 +16,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.page.PageView;
 import dev.anachron.player.Film;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.result.TraceLine;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.trace.TraceEvent;

@@ -13,7 +13,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.ScenarioText;
 import dev.anachron.load.Source;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.observation.MessageCounts;
 import dev.anachron.report.Judged;
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Compares;
 import dev.anachron.scenario.Expectation.Holds;

@@ -12,7 +12,7 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.latency.TimeSpentComparison;
 import dev.anachron.picture.view.chart.staleness.StalenessChart;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.text.Resources;
 import org.junit.jupiter.api.Test;
 

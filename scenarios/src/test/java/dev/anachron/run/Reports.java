@@ -1,9 +1,9 @@
 package dev.anachron.run;
 
-import dev.anachron.report.Derived;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
-import dev.anachron.report.RunSummary;
+import dev.anachron.report.content.Derived;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.summary.RunSummary;
 import dev.anachron.scenario.Scenario;
 
 import java.util.List;

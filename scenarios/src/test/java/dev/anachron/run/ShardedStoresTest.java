@@ -9,7 +9,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Placement;
+import dev.anachron.report.content.Placement;
 import dev.anachron.scenario.Scenario.Variant;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,7 +7,7 @@ import dev.anachron.library.Library;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFiles;
 import dev.anachron.store.TraceStores;

@@ -11,7 +11,7 @@ import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -12,7 +12,7 @@ import dev.anachron.history.Outcome;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.observation.FaultReport;
-import dev.anachron.report.Vacuity;
+import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.TraceEvent.Noted;

@@ -16,7 +16,7 @@ import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Text;
 import dev.anachron.picture.view.PictureKind;
 import dev.anachron.picture.view.Slide;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.report.messages.Cure;
 import dev.anachron.report.messages.DiagramChoice;
 import dev.anachron.report.messages.MessageDiagram;

@@ -12,7 +12,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style.Paint;
 import dev.anachron.picture.view.messages.DiagramPicture;
 import dev.anachron.picture.view.messages.LaneState;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.report.messages.Arrow;
 import dev.anachron.report.messages.Cure;
 import dev.anachron.report.messages.MessageDiagram;

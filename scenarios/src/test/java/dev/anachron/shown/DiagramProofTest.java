@@ -8,7 +8,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.report.messages.Cure;
 import dev.anachron.report.messages.DiagramChoice;
 import dev.anachron.report.messages.MessageDiagram;

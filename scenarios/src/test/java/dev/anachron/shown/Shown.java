@@ -10,7 +10,7 @@ import dev.anachron.load.Source;
 import dev.anachron.page.PageView;
 import dev.anachron.page.VariantView;
 import dev.anachron.picture.model.Drawing;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;

@@ -13,7 +13,7 @@ import dev.anachron.picture.model.Text;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.picture.view.messages.DiagramPicture;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.report.messages.Arrow;
 import dev.anachron.report.messages.Cause;
 import dev.anachron.report.messages.CauseNames;

@@ -23,7 +23,7 @@ import dev.anachron.picture.view.chart.staleness.StalenessChart;
 import dev.anachron.picture.view.chart.staleness.StalenessDistributionChart;
 import dev.anachron.player.Film;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.anachron.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.report.Judged;
-import dev.anachron.report.Steps;
+import dev.anachron.report.script.Steps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -7,7 +7,7 @@ import dev.anachron.cli.Ran;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.report.SetUpLine;
+import dev.anachron.report.content.SetUpLine;
 import dev.anachron.result.SweepFolder;
 import dev.anachron.run.VariantDescription;
 import dev.anachron.scenario.Legend;

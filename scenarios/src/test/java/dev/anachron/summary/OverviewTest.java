@@ -28,7 +28,7 @@ import dev.anachron.picture.view.chart.throughput.ThroughputChart;
 import dev.anachron.picture.view.chart.tradeoff.LatencyStalenessComparison;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Reports;

@@ -2,7 +2,7 @@ package dev.anachron.picture.figure;
 
 import dev.anachron.base.Lists;
 import dev.anachron.picture.model.Drawing;
-import dev.anachron.report.SetUpLine;
+import dev.anachron.report.content.SetUpLine;
 
 import java.util.List;
 

@@ -15,8 +15,8 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
 import dev.anachron.report.Grouping;
-import dev.anachron.report.SetUpLine;
-import dev.anachron.report.Texts;
+import dev.anachron.report.content.SetUpLine;
+import dev.anachron.report.text.Texts;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.anachron.picture.layout;
 
 import dev.anachron.picture.model.TextStyle;
-import dev.anachron.report.SetUpLine;
+import dev.anachron.report.content.SetUpLine;
 import dev.anachron.report.messages.Shortening;
 
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.anachron.base.Value;
 import dev.anachron.picture.model.Role;
 import dev.anachron.player.HeldValues;
 import dev.anachron.report.Judged;
-import dev.anachron.report.OfferedLoad;
+import dev.anachron.report.measure.OfferedLoad;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
-import dev.anachron.report.DescriptionParts;
+import dev.anachron.report.text.DescriptionParts;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;

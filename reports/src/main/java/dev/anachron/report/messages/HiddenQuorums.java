@@ -4,7 +4,7 @@ import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
-import dev.anachron.report.DescriptionParts;
+import dev.anachron.report.text.DescriptionParts;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.NodeState.Meaning.Kind;
 import dev.anachron.trace.Cards;

@@ -2,8 +2,8 @@ package dev.anachron.report.real;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.history.Operation;
-import dev.anachron.report.HistoryReport;
 import dev.anachron.report.Judged;
+import dev.anachron.report.content.HistoryReport;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 

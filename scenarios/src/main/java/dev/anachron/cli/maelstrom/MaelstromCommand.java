@@ -19,7 +19,7 @@ import dev.anachron.plugin.UnusableProtocolException;
 import dev.anachron.program.Program;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;

@@ -5,8 +5,8 @@ import dev.anachron.base.CommandWords;
 import dev.anachron.base.Counts;
 import dev.anachron.picture.view.chart.visibility.VisibilityComparison;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
-import dev.anachron.report.Rivals;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.contrast.Rivals;
 import dev.anachron.scenario.AimedSlide;
 import dev.anachron.scenario.Told;
 

@@ -3,7 +3,7 @@ package dev.anachron.cli.run;
 import dev.anachron.answer.Answer;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 
 /** Prints the answer to a scenario's question below the table of results, after its caveats. */
 final class ClosingAnswer {

@@ -5,8 +5,8 @@ import dev.anachron.base.ControlCharacters;
 import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.report.Report;
-import dev.anachron.report.SetUpLine;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.content.SetUpLine;
 import dev.anachron.run.VariantDescription;
 
 /** Prints all verdicts and stories of all variants, the whole table, and the answer below its question. */

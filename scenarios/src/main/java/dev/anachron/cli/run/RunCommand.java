@@ -15,7 +15,7 @@ import dev.anachron.load.SweepLoader;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultDraft;

@@ -6,8 +6,8 @@ import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
-import dev.anachron.report.Steps;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.script.Steps;
 import dev.anachron.run.VariantDescription;
 import dev.anachron.scenario.Expectation;
 

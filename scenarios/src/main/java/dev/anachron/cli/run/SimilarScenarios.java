@@ -5,9 +5,9 @@ import dev.anachron.fault.process.Pause;
 import dev.anachron.library.Library;
 import dev.anachron.load.Heading;
 import dev.anachron.report.Judged;
-import dev.anachron.report.LongestOutage;
-import dev.anachron.report.Report;
-import dev.anachron.report.SetUpLine;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.content.SetUpLine;
+import dev.anachron.report.measure.LongestOutage;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.SetupValue;
 

@@ -7,7 +7,7 @@ import dev.anachron.page.MessageSlides;
 import dev.anachron.page.PartNames;
 import dev.anachron.picture.view.messages.DiagramWords;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.report.messages.Cause;
 import dev.anachron.report.messages.CauseNames;
 import dev.anachron.report.messages.DiagramChoice;

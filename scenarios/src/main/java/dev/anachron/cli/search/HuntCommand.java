@@ -9,7 +9,7 @@ import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.Loaded;
 import dev.anachron.plugin.OwnProtocols;
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
 import dev.anachron.result.Rendering;

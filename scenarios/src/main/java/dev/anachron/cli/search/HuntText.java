@@ -7,7 +7,7 @@ import dev.anachron.base.Enumerations;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.nemesis.RandomFaultKind;
-import dev.anachron.report.Doubt;
+import dev.anachron.report.search.Doubt;
 import dev.anachron.run.bounded.FailureSignature;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;

@@ -5,7 +5,7 @@ import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.report.Findings;
-import dev.anachron.report.Subjects;
+import dev.anachron.report.summary.Subjects;
 import dev.anachron.run.VariantPromises;
 import dev.anachron.run.bounded.BoundedRun;
 import dev.anachron.run.bounded.Recording;

@@ -9,7 +9,7 @@ import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.picture.view.sweep.SweepCharts;
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.result.SweepFolder;
 import dev.anachron.scenario.Legend;
 import dev.anachron.sweep.Summary;

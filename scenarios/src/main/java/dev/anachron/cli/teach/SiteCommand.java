@@ -20,7 +20,7 @@ import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.page.ManualPage;
 import dev.anachron.page.ReportPage;
 import dev.anachron.program.process.DaemonThreads;
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.result.Content;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.SiteFolder;

@@ -1,6 +1,6 @@
 package dev.anachron.cli.terminal;
 
-import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.search.SearchOutcome;
 
 /** The exit codes, on which users' scripts rely. */
 public final class Exit {

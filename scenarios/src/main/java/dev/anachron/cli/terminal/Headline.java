@@ -2,7 +2,7 @@ package dev.anachron.cli.terminal;
 
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.SimTime;
-import dev.anachron.report.SetUpLine;
+import dev.anachron.report.content.SetUpLine;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.Version;

@@ -3,11 +3,11 @@ package dev.anachron.run.blame;
 import dev.anachron.base.NodeId;
 import dev.anachron.engine.Run;
 import dev.anachron.observation.FaultReport;
-import dev.anachron.report.Blame;
-import dev.anachron.report.Blame.Suspect;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.ViolationRanking;
+import dev.anachron.report.blame.Blame;
+import dev.anachron.report.blame.Blame.Suspect;
+import dev.anachron.report.harm.ViolationRanking;
 
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -2,7 +2,7 @@ package dev.anachron.run.blame;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
-import dev.anachron.report.Missed;
+import dev.anachron.report.blame.Missed;
 import dev.anachron.run.blame.ForcedDeliveries.MessageOnLink;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.TraceEvent;

@@ -14,7 +14,7 @@ import dev.anachron.explain.Causes.Rerun;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Stories;
+import dev.anachron.report.story.Stories;
 import dev.anachron.run.bounded.Recording;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;

@@ -9,7 +9,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree.Mapping;
-import dev.anachron.report.HistoryReport;
+import dev.anachron.report.content.HistoryReport;
 import dev.anachron.report.real.RealComparison;
 import dev.anachron.report.real.RunSample;
 import dev.anachron.result.HistoryEdn;

@@ -2,7 +2,7 @@ package dev.anachron.run.replay;
 
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
-import dev.anachron.report.ViolationRanking;
+import dev.anachron.report.harm.ViolationRanking;
 import dev.anachron.result.StoredResult;
 
 import java.util.LinkedHashMap;

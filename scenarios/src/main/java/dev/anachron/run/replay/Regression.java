@@ -4,7 +4,7 @@ import dev.anachron.base.Lists;
 import dev.anachron.check.Verdict;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Vacuity;
+import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.KeptTest;
 import dev.anachron.result.StoredResult;

@@ -3,7 +3,7 @@ package dev.anachron.search.explore;
 import dev.anachron.base.NodeId;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.yaml.Quantities;
-import dev.anachron.report.DescriptionParts;
+import dev.anachron.report.text.DescriptionParts;
 import dev.anachron.spi.Timer;
 
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.anachron.fault.Cue;
 import dev.anachron.history.Operation;
 import dev.anachron.observation.Observer;
 import dev.anachron.observation.SimulationException;
-import dev.anachron.report.DescriptionParts;
+import dev.anachron.report.text.DescriptionParts;
 import dev.anachron.run.bounded.Watchdog;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;

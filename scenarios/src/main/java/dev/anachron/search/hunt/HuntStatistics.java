@@ -5,7 +5,7 @@ import dev.anachron.fault.disk.DiskFault;
 import dev.anachron.history.Operation;
 import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.observation.FaultReport;
-import dev.anachron.report.Doubt;
+import dev.anachron.report.search.Doubt;
 import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.scenario.Setup;

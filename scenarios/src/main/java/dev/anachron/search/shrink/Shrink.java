@@ -14,7 +14,7 @@ import dev.anachron.load.yaml.Quantities;
 import dev.anachron.program.process.LimitClock;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Stories;
+import dev.anachron.report.story.Stories;
 import dev.anachron.run.blame.Counterfactual;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;

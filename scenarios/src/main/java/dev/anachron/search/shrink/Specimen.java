@@ -11,7 +11,7 @@ import dev.anachron.observation.SimulationException;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.run.Judgement;

@@ -1,7 +1,7 @@
 package dev.anachron.search.sweep;
 
 import dev.anachron.base.ControlCharacters;
-import dev.anachron.report.SetUpLine;
+import dev.anachron.report.content.SetUpLine;
 import dev.anachron.run.VariantDescription;
 import dev.anachron.scenario.FaultLine;
 import dev.anachron.scenario.FaultLine.Part;

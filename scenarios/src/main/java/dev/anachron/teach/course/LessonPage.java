@@ -12,7 +12,7 @@ import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.latency.TimeSpentComparison;
 import dev.anachron.player.FilmRecorder;
 import dev.anachron.player.FilmText;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
-import dev.anachron.report.Vacuity;
+import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.spi.StepRule;

@@ -10,7 +10,7 @@ import dev.anachron.observation.SimulationException;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
-import dev.anachron.report.Stories;
+import dev.anachron.report.story.Stories;
 import dev.anachron.run.bounded.FailureSignature;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.hunt.FailedRun;

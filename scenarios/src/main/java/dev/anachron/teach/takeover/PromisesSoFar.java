@@ -5,7 +5,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
-import dev.anachron.report.Stories;
+import dev.anachron.report.story.Stories;
 import dev.anachron.run.blame.StoryCauses;
 
 import java.util.Comparator;

@@ -13,7 +13,7 @@ import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.protocol.raft.RaftProtocol;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Stories;
+import dev.anachron.report.story.Stories;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.parallel.Elsewhere;

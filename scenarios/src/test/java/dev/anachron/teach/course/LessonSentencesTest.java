@@ -17,7 +17,7 @@ import dev.anachron.load.Source;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.knob.Knob;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Reports;
 import dev.anachron.run.Simulated;

@@ -2,8 +2,8 @@ package dev.anachron.picture.view.chart;
 
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Judged;
-import dev.anachron.report.ShownFinding;
-import dev.anachron.report.Texts;
+import dev.anachron.report.harm.ShownFinding;
+import dev.anachron.report.text.Texts;
 
 import java.util.List;
 import java.util.function.Predicate;

@@ -18,8 +18,8 @@ import dev.anachron.picture.view.chart.staleness.StalenessChart;
 import dev.anachron.picture.view.chart.staleness.StalenessDistributionChart;
 import dev.anachron.picture.view.chart.state.StateChart;
 import dev.anachron.picture.view.chart.throughput.ThroughputChart;
-import dev.anachron.report.HistoryReport;
 import dev.anachron.report.Judged;
+import dev.anachron.report.content.HistoryReport;
 
 import java.util.ArrayList;
 import java.util.List;

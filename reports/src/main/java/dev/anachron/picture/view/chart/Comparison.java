@@ -1,7 +1,7 @@
 package dev.anachron.picture.view.chart;
 
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 
 import java.util.Optional;
 

@@ -10,13 +10,13 @@ import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
-import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Proof;
-import dev.anachron.report.SetUpLine;
-import dev.anachron.report.SimilarViolations;
-import dev.anachron.report.Texts;
+import dev.anachron.report.content.SetUpLine;
+import dev.anachron.report.harm.BrokenPromises;
+import dev.anachron.report.text.Texts;
+import dev.anachron.report.violation.Proof;
+import dev.anachron.report.violation.SimilarViolations;
 import dev.anachron.spi.Spelling;
 import dev.anachron.trace.FaultType;
 

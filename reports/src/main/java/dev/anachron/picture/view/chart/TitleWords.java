@@ -4,7 +4,7 @@ import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 import dev.anachron.scenario.Scenario;
 
 import java.util.ArrayList;

@@ -13,8 +13,8 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Role;
-import dev.anachron.report.Report;
-import dev.anachron.report.Texts;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.text.Texts;
 
 import java.util.ArrayList;
 import java.util.Collections;

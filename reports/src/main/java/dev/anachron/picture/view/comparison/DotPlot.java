@@ -14,7 +14,7 @@ import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
 import dev.anachron.report.Grouping;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.anachron.comparison.ComparisonTable.Uncounted;
 import dev.anachron.comparison.RequestColumn;
 import dev.anachron.comparison.Row;
 import dev.anachron.comparison.Row.Setting;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 
 import java.util.List;
 import java.util.Set;

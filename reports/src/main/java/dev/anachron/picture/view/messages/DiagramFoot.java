@@ -3,10 +3,10 @@ package dev.anachron.picture.view.messages;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.TextStyle;
-import dev.anachron.report.NodeStatus;
 import dev.anachron.report.messages.Arrow;
 import dev.anachron.report.messages.LaneNotes;
 import dev.anachron.report.messages.MessageDiagram;
+import dev.anachron.report.messages.NodeStatus;
 import dev.anachron.trace.Reason;
 
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.anachron.picture.view.messages;
 
 import dev.anachron.picture.view.messages.LaneValues.Shown;
-import dev.anachron.report.NodeStatus;
+import dev.anachron.report.messages.NodeStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -12,10 +12,10 @@ import dev.anachron.history.Overlaps;
 import dev.anachron.picture.view.ValueColours;
 import dev.anachron.player.HeldSpans;
 import dev.anachron.report.Judged;
-import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.messages.Cause;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.report.messages.Shortening;
+import dev.anachron.report.violation.SimilarViolations;
 import dev.anachron.trace.ClusterTimeline;
 
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.anachron.picture.view.messages;
 
 import dev.anachron.base.Interval;
-import dev.anachron.report.DescriptionParts;
 import dev.anachron.report.messages.MessageDiagram;
+import dev.anachron.report.text.DescriptionParts;
 import dev.anachron.spi.internal.AttemptId;
 import dev.anachron.spi.internal.TransactionStep;
 import dev.anachron.trace.JournalEntry;

@@ -3,7 +3,7 @@ package dev.anachron.picture.view.story;
 import dev.anachron.base.Lists;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
-import dev.anachron.report.Replies;
+import dev.anachron.report.script.Replies;
 import dev.anachron.spi.Response;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.RoleSpan;

@@ -8,10 +8,10 @@ import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.report.Judged;
-import dev.anachron.report.OfferedLoad;
-import dev.anachron.report.Rivals;
-import dev.anachron.report.RunSummary;
-import dev.anachron.report.Stories;
+import dev.anachron.report.contrast.Rivals;
+import dev.anachron.report.measure.OfferedLoad;
+import dev.anachron.report.story.Stories;
+import dev.anachron.report.summary.RunSummary;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.States;
 

@@ -8,8 +8,8 @@ import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.CommandLabel;
-import dev.anachron.report.Texts;
 import dev.anachron.report.messages.Arrow;
+import dev.anachron.report.text.Texts;
 
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Factor;

@@ -8,9 +8,9 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.report.BrokenPromises;
-import dev.anachron.report.SearchOutcome;
-import dev.anachron.report.Texts;
+import dev.anachron.report.harm.BrokenPromises;
+import dev.anachron.report.search.SearchOutcome;
+import dev.anachron.report.text.Texts;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Tally;
 

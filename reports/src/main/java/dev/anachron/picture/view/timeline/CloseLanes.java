@@ -14,7 +14,7 @@ import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
-import dev.anachron.report.HistoryReport;
+import dev.anachron.report.content.HistoryReport;
 
 import java.util.Comparator;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.anachron.picture.view.timeline;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TimeSpan;
-import dev.anachron.report.HistoryReport;
+import dev.anachron.report.content.HistoryReport;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;

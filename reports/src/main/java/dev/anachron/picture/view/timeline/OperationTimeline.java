@@ -17,7 +17,7 @@ import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.TextStyle;
 import dev.anachron.report.Judged;
-import dev.anachron.report.NodeStatus;
+import dev.anachron.report.messages.NodeStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -16,7 +16,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.ElectionTime;
 import dev.anachron.engine.Run;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;

@@ -14,9 +14,9 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
-import dev.anachron.report.NodeStatus;
-import dev.anachron.report.ShownFinding;
-import dev.anachron.report.Texts;
+import dev.anachron.report.harm.ShownFinding;
+import dev.anachron.report.messages.NodeStatus;
+import dev.anachron.report.text.Texts;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -13,8 +13,8 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
 import dev.anachron.report.Subject;
+import dev.anachron.report.content.Report;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
 

@@ -9,8 +9,8 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
-import dev.anachron.report.ShownFinding;
-import dev.anachron.report.Texts;
+import dev.anachron.report.harm.ShownFinding;
+import dev.anachron.report.text.Texts;
 
 import java.util.Comparator;
 import java.util.List;

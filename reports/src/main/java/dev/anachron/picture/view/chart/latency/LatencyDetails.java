@@ -7,7 +7,7 @@ import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.report.Judged;
-import dev.anachron.report.UnmeasuredTime;
+import dev.anachron.report.measure.UnmeasuredTime;
 
 import java.util.ArrayList;
 import java.util.List;

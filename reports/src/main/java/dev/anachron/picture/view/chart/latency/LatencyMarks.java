@@ -22,7 +22,7 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Thinning;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Texts;
+import dev.anachron.report.text.Texts;
 
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -12,7 +12,7 @@ import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.picture.view.chart.VariantRows.Line;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 
 import java.util.ArrayList;
 import java.util.List;

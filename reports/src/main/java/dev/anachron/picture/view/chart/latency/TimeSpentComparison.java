@@ -16,7 +16,7 @@ import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.picture.view.chart.VariantRows.Line;
 import dev.anachron.report.Grouping;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
+import dev.anachron.report.content.Report;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
 

@@ -15,7 +15,7 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.timeline.LeaderSpan;
 import dev.anachron.report.Judged;
-import dev.anachron.report.NodeStatus;
+import dev.anachron.report.messages.NodeStatus;
 
 import java.util.ArrayList;
 import java.util.Comparator;

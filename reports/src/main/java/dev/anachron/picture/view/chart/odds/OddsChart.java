@@ -11,9 +11,9 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Odds;
-import dev.anachron.report.Odds.Turn;
-import dev.anachron.report.Texts;
+import dev.anachron.report.blame.Odds;
+import dev.anachron.report.blame.Odds.Turn;
+import dev.anachron.report.text.Texts;
 
 import java.util.List;
 

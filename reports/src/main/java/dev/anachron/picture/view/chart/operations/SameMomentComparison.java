@@ -13,9 +13,9 @@ import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Proof;
-import dev.anachron.report.Report;
-import dev.anachron.report.ShownFinding;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.harm.ShownFinding;
+import dev.anachron.report.violation.Proof;
 
 import java.util.ArrayList;
 import java.util.Comparator;

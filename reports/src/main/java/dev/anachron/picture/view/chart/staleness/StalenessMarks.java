@@ -21,7 +21,7 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.SharedData;
 import dev.anachron.picture.view.chart.Thinning;
 import dev.anachron.report.Judged;
-import dev.anachron.report.SimilarViolations;
+import dev.anachron.report.violation.SimilarViolations;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -12,8 +12,8 @@ import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.picture.view.chart.VariantRows.Line;
-import dev.anachron.report.Report;
-import dev.anachron.report.Texts;
+import dev.anachron.report.content.Report;
+import dev.anachron.report.text.Texts;
 
 import java.util.ArrayList;
 import java.util.List;
