@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may see whom: the floors that ARCHITECTURE.md shows. */
 @Tag("long")
@@ -203,12 +204,13 @@ class WallsTest {
         slices().matching("dev.anachron.explain.(*)").should().beFreeOfCycles().check(HOUSE);
     }
 
-    @Test
-    void noPackagesOfOrderFormACycle() {
-        slices().matching("dev.anachron.check.(**)")
+    @ParameterizedTest
+    @ValueSource(strings = {"check.order", "report"})
+    void noPartsOfAPackageFormACycle(String whole) {
+        slices().matching("dev.anachron.(**)")
                 .should()
                 .beFreeOfCycles()
-                .check(HOUSE.that(resideInAnyPackage(packages("check.order"))));
+                .check(HOUSE.that(resideInAnyPackage(packages(whole))));
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.anachron.report.warning;
 
 import dev.anachron.base.Enumerations;
 import dev.anachron.report.Judged;
-import dev.anachron.report.summary.RunSummary;
 
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -11,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A warning that a reader needs before believing a result. {@link RunSummary} holds all warnings of a report.
+ * A warning that a reader needs before believing a result. {@code RunSummary} holds all warnings of a report.
  *
  * @param variant the name of the variant that has the warning; empty for the whole report
  * @param text a clause if its kind has a label, and otherwise whole sentences
