@@ -51,7 +51,8 @@ final class RunAnswer {
         // The winners of all variants of a staged election share a sentence.
         Optional<Outcome> contrast = tables.contrast(tables.outcomes(), mainOutcome)
                 .filter(_ -> shown.lead() != Lead.ATTEMPTS);
-        boolean isAboutCost = ComparedSubject.shown(report, report.main()).status() == Status.UNKNOWN;
+        boolean isAboutCost =
+                ComparedSubject.shown(report, report.main()).status() == Status.UNKNOWN;
         VariantWords main = words(
                 mainOutcome,
                 new AnswerCauses(report.main(), shown).text(),

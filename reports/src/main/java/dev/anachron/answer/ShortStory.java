@@ -26,7 +26,10 @@ public record ShortStory(String heading, List<Evidence> steps, String reruns) {
     public static ShortStory of(Judged judged, Focus focus) {
         Claims all = new Claims(new Stories(judged).claims(focus.finding()));
         if (all.list().isEmpty()) {
-            return new ShortStory(focus.heading(judged), new Stories(judged).stepsOrEvidence(focus.finding()), "");
+            return new ShortStory(
+                    focus.heading(judged),
+                    new Stories(judged).stepsOrEvidence(focus.finding()),
+                    "");
         }
         boolean endsWithVerdict = Stream.of(
                                 Conclusion.Stale.class,

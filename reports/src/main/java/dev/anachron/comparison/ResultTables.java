@@ -79,8 +79,8 @@ public record ResultTables(
                 requests(
                         report,
                         variants,
-                        judged ->
-                                OfferedLoad.hasWorkload(judged) || !OfferedLoad.hasShortScript(judged.setup())),
+                        judged -> OfferedLoad.hasWorkload(judged)
+                                || !OfferedLoad.hasShortScript(judged.setup())),
                 IntStream.range(0, variants.size())
                         .mapToObj(i -> Outcome.of(setting(variants, i), variants.get(i), asked))
                         .toList(),
@@ -118,7 +118,8 @@ public record ResultTables(
         return Stream.of(
                         Stream.of(ComparedSubject.of(report)),
                         report.variants().stream()
-                                .map(variant -> ComparedSubject.shown(report, variant).subject()),
+                                .map(variant ->
+                                        ComparedSubject.shown(report, variant).subject()),
                         Stream.<Subject>of(Known.AVAILABILITY)
                                 .filter(name -> report.variants().stream()
                                         .anyMatch(

@@ -202,13 +202,14 @@ public record Lesson(List<Question> questions) {
 
     /** The end of the story of a broken promise, or this moment if it is later. */
     private static long endOfViolation(Judged judged, Finding finding, long atNanos) {
-        long lastClaimNanos = new Stories(judged).claims(finding).stream()
-                .filter(claim -> !claim.isBesideStory())
-                .mapToLong(Claim::atNanos)
-                .max()
-                .orElse(0);
-        long last =
-                Math.max(atNanos, Math.max(lastClaimNanos, new Proof(judged, finding).brokenNanos()));
+        long lastClaimNanos = new Stories(judged)
+                .claims(finding).stream()
+                        .filter(claim -> !claim.isBesideStory())
+                        .mapToLong(Claim::atNanos)
+                        .max()
+                        .orElse(0);
+        long last = Math.max(
+                atNanos, Math.max(lastClaimNanos, new Proof(judged, finding).brokenNanos()));
         return Math.min(last, Math.max(atNanos, judged.simulatedNanos()));
     }
 

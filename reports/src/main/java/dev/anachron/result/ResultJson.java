@@ -127,8 +127,7 @@ public final class ResultJson {
 
     private static JsonObject variant(Judged compared, RunSummary summary) {
         // A script must not take a run for a real test while that is unknown.
-        Judged judged =
-                compared.withstood() ? compared : compared.compared(FaultComparison.NONE);
+        Judged judged = compared.withstood() ? compared : compared.compared(FaultComparison.NONE);
         Run run = judged.run();
         JsonObject node = new JsonObject();
         node.put("name", judged.name());

@@ -184,10 +184,11 @@ final class TrialRunner {
             Path folder = folder().resolve(loaded.scenario().name()).resolve(Long.toString(seed));
             ResultWriter.write(report, loaded, folder, Rendering.PAGE);
             String steps = new Stories(judged).explains(finding)
-                    ? new Stories(judged).steps(finding).stream()
-                            .map(step ->
-                                    "\n  " + SimTime.moment(step.atNanos()) + "  " + step.text())
-                            .collect(Collectors.joining())
+                    ? new Stories(judged)
+                            .steps(finding).stream()
+                                    .map(step -> "\n  " + SimTime.moment(step.atNanos()) + "  "
+                                            + step.text())
+                                    .collect(Collectors.joining())
                     : "";
             return promise + " " + Findings.word(finding.verdict().status()) + " with seed " + seed
                     + ": " + finding.verdict().reason() + steps + "\nThe run as a page: "

@@ -82,10 +82,11 @@ class CopyCasesTest {
     void aStory(String name, String subject, String steps, String cause, @Nullable String drawn)
             throws Exception {
         Judged judged = judged(name);
-        Judged.Finding finding = new Stories(judged).explained().stream()
-                .filter(one -> one.checker().equals(subject))
-                .findFirst()
-                .orElseThrow();
+        Judged.Finding finding = new Stories(judged)
+                .explained().stream()
+                        .filter(one -> one.checker().equals(subject))
+                        .findFirst()
+                        .orElseThrow();
         List<Claim> story = new Stories(judged).claims(finding);
         Narrator narrator = new Narrator(judged.dossier());
 
@@ -127,10 +128,11 @@ class CopyCasesTest {
                     .allMatch(claim ->
                             Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
         }
-        assertThat(new Stories(judged).explained().stream()
-                        .map(new Stories(judged)::steps)
-                        .toList()
-                        .toString())
+        assertThat(new Stories(judged)
+                        .explained().stream()
+                                .map(new Stories(judged)::steps)
+                                .toList()
+                                .toString())
                 .contains(said)
                 .doesNotContain(unsaid);
     }

@@ -109,9 +109,8 @@ class RightAnswersTest {
             String scenario, String variant, String promise, String says, String neverSays)
             throws Exception {
         Judged judged = StoryCauses.of(judged(scenario, variant));
-        List<String> story = new Stories(judged).steps(finding(judged, promise)).stream()
-                .map(Evidence::text)
-                .toList();
+        List<String> story = new Stories(judged)
+                .steps(finding(judged, promise)).stream().map(Evidence::text).toList();
         assertThat(story).contains(says).noneMatch(sentence -> sentence.contains(neverSays));
     }
 

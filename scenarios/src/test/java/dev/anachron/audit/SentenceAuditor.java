@@ -38,9 +38,10 @@ record SentenceAuditor(Judged judged, Audits audits) {
         storage();
         idleFaults();
         Narrator narrator = new Narrator(judged.dossier());
-        for (Claim claim : new Stories(judged).explained().stream()
-                .flatMap(finding -> new Stories(judged).claims(finding).stream())
-                .toList()) {
+        for (Claim claim : new Stories(judged)
+                .explained().stream()
+                        .flatMap(finding -> new Stories(judged).claims(finding).stream())
+                        .toList()) {
             if (claim instanceof OutageClaim.Outage outage) {
                 asked(outage, narrator.sentence(claim).text());
             }

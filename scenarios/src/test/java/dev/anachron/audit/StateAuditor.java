@@ -16,11 +16,12 @@ import java.util.List;
 record StateAuditor(Judged judged, Audits audits) {
 
     void audit() {
-        List<Merged> merges = new Stories(judged).explained().stream()
-                .flatMap(finding -> new Stories(judged).claims(finding).stream())
-                .filter(Merged.class::isInstance)
-                .map(Merged.class::cast)
-                .toList();
+        List<Merged> merges = new Stories(judged)
+                .explained().stream()
+                        .flatMap(finding -> new Stories(judged).claims(finding).stream())
+                        .filter(Merged.class::isInstance)
+                        .map(Merged.class::cast)
+                        .toList();
         if (merges.isEmpty()) {
             return;
         }

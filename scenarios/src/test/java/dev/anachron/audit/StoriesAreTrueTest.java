@@ -158,8 +158,9 @@ class StoriesAreTrueTest {
         Judged judged = audit("slow-flush", scenario, scenario.variants().get(0), true);
 
         assertThat(wrong).isEmpty();
-        assertThat(new Stories(judged).explained().stream()
-                        .flatMap(one -> new Stories(judged).steps(one).stream()))
+        assertThat(new Stories(judged)
+                        .explained().stream()
+                                .flatMap(one -> new Stories(judged).steps(one).stream()))
                 .extracting(Evidence::text)
                 .contains("n1 gave c1's insert cart=900002 the timestamp 0.551 s by its clock,"
                         + " which it had read 38 ms earlier.");
@@ -244,12 +245,15 @@ class StoriesAreTrueTest {
                             source, new Overrides(List.of(), seed, List.of()))
                     .scenario();
             Judged judged = audit("woken " + seed, scenario, scenario.variants().get(0), false);
-            new Stories(judged).explained().stream()
-                    .filter(one -> new Stories(judged).claims(one).stream()
-                            .anyMatch(Conclusion.Stale.class::isInstance))
-                    .forEach(one -> stories.add(new Stories(judged).steps(one).stream()
-                            .map(Evidence::text)
-                            .collect(Collectors.joining(" "))));
+            new Stories(judged)
+                    .explained().stream()
+                            .filter(one -> new Stories(judged)
+                                    .claims(one).stream()
+                                            .anyMatch(Conclusion.Stale.class::isInstance))
+                            .forEach(one -> stories.add(new Stories(judged)
+                                    .steps(one).stream()
+                                            .map(Evidence::text)
+                                            .collect(Collectors.joining(" "))));
         }
 
         assertThat(wrong).isEmpty();
@@ -359,13 +363,15 @@ class StoriesAreTrueTest {
         Judged judged = audit("pair", scenario, scenario.variants().get(0), true);
 
         assertThat(wrong).isEmpty();
-        Finding finding = new Stories(judged).explained().stream()
-                .filter(one -> one.checker().equals(subject))
-                .findFirst()
-                .orElseThrow();
-        assertThat(new Stories(judged).steps(finding).stream()
-                        .map(Evidence::text)
-                        .collect(Collectors.joining("\n")))
+        Finding finding = new Stories(judged)
+                .explained().stream()
+                        .filter(one -> one.checker().equals(subject))
+                        .findFirst()
+                        .orElseThrow();
+        assertThat(new Stories(judged)
+                        .steps(finding).stream()
+                                .map(Evidence::text)
+                                .collect(Collectors.joining("\n")))
                 .contains(said.split(" & "));
     }
 
@@ -534,9 +540,10 @@ class StoriesAreTrueTest {
                 BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
         Judged told = withCauses ? StoryCauses.of(judged) : judged;
         auditSentences(name, scenario, told);
-        List<Finding> findings = new Stories(told).explained().stream()
-                .filter(finding -> !new Stories(told).claims(finding).isEmpty())
-                .toList();
+        List<Finding> findings = new Stories(told)
+                .explained().stream()
+                        .filter(finding -> !new Stories(told).claims(finding).isEmpty())
+                        .toList();
         findings.forEach(finding ->
                 audit(name + ", " + variant.name() + ", " + finding.checker(), told, finding));
         if (!findings.isEmpty()) {
@@ -555,9 +562,10 @@ class StoriesAreTrueTest {
     private void auditSentences(String name, Scenario scenario, Judged judged) {
         new SentenceAuditor(judged, sentences.of(name)).audit();
         new StateAuditor(judged, sentences).audit();
-        boolean candidacies = new Stories(judged).explained().stream()
-                .flatMap(finding -> new Stories(judged).claims(finding).stream())
-                .anyMatch(OutageClaim.Candidacies.class::isInstance);
+        boolean candidacies = new Stories(judged)
+                .explained().stream()
+                        .flatMap(finding -> new Stories(judged).claims(finding).stream())
+                        .anyMatch(OutageClaim.Candidacies.class::isInstance);
         if (scenario.variants().size() > 1 || !(candidacies || Steps.isDrawn(judged))) {
             return;
         }
@@ -584,9 +592,8 @@ class StoriesAreTrueTest {
                 new Judged(judged.variant(), judged.run(), List.of(), List.of(), List.of());
         assertThat(new Stories(unasked).claims(finding).stream().map(Claim::atNanos))
                 .as(name + " without expectations and other runs")
-                .isEqualTo(new Stories(judged).claims(finding).stream()
-                        .map(Claim::atNanos)
-                        .toList());
+                .isEqualTo(new Stories(judged)
+                        .claims(finding).stream().map(Claim::atNanos).toList());
         wrong.addAll(ConclusionOrderAuditor.faults(name, new Stories(judged).claims(finding)));
         for (Claim claim : new Stories(judged).claims(finding)) {
             kinds.merge(claim.getClass().getSimpleName(), 1, Integer::sum);

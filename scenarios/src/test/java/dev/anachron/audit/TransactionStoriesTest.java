@@ -68,7 +68,8 @@ class TransactionStoriesTest {
                 """)
     void aStory(String name, String cause, String saidOnce) throws Exception {
         Judged judged = judged(name, 0, run -> run);
-        List<Claim> story = new Stories(judged).claims(new Stories(judged).explained().get(0));
+        List<Claim> story =
+                new Stories(judged).claims(new Stories(judged).explained().get(0));
 
         assertThat(new Narrator(judged.dossier())
                         .paragraph(Stream.concat(
@@ -95,7 +96,8 @@ class TransactionStoriesTest {
 
         assertThat(audited(
                         judged,
-                        new Stories(judged).claims(new Stories(judged).explained().get(0))))
+                        new Stories(judged)
+                                .claims(new Stories(judged).explained().get(0))))
                 .contains("T1 (eve) read b=110.");
     }
 

@@ -22,11 +22,12 @@ final class ContradictionsJudge implements Judge {
             findings.defect("durability contradicts lost-writes", result.reason("durability"));
         }
         if (result.run().seed() % EVERY == 2) {
-            new Stories(judged).explained().stream()
-                    .filter(finding ->
-                            !result.transactions() || finding.checker().equals("durability"))
-                    .flatMap(finding -> new Stories(judged).claims(finding).stream())
-                    .forEach(claim -> compare(claim, judged, findings));
+            new Stories(judged)
+                    .explained().stream()
+                            .filter(finding -> !result.transactions()
+                                    || finding.checker().equals("durability"))
+                            .flatMap(finding -> new Stories(judged).claims(finding).stream())
+                            .forEach(claim -> compare(claim, judged, findings));
             charts(judged, findings);
         }
     }

@@ -109,7 +109,9 @@ class AnyScenarioTest {
                         one.process() != Operation.BEFORE_ALL && !one.command().locks())
                 .filter(run::counts)
                 .toList();
-        if (rows.isEmpty() && (measured.isEmpty() || OfferedLoad.hasShortScript(report.main().setup()))) {
+        if (rows.isEmpty()
+                && (measured.isEmpty()
+                        || OfferedLoad.hasShortScript(report.main().setup()))) {
             return;
         }
         assertThat(rows.stream()

@@ -170,9 +170,10 @@ class CompleteAnswersTest {
 
     private static String story(String name, String... sets) throws Exception {
         Judged run = report(name, sets).main();
-        return new Stories(run).steps(ViolationRanking.mostTelling(run).orElseThrow()).stream()
-                .map(step -> step.text())
-                .collect(Collectors.joining(" "));
+        return new Stories(run)
+                .steps(ViolationRanking.mostTelling(run).orElseThrow()).stream()
+                        .map(step -> step.text())
+                        .collect(Collectors.joining(" "));
     }
 
     @Test

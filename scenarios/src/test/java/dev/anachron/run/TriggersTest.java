@@ -77,8 +77,11 @@ class TriggersTest {
     @Test
     void aFaultThatNeverStrikesIsNamed() throws Exception {
         try (TraceStores stores = TraceStores.temporary()) {
-            assertThat(new Vacuity(Specimen.of(raft("[{ when: { sent: InstallSnapshot }, crash: it }]"), stores)
-                            .judged())
+            assertThat(new Vacuity(Specimen.of(
+                                            raft(
+                                                    "[{ when: { sent: InstallSnapshot }, crash: it }]"),
+                                            stores)
+                                    .judged())
                             .reasons())
                     .containsExactly(
                             "no fault touched anything (fault 1 waited in vain for: sent InstallSnapshot)");

@@ -230,7 +230,8 @@ class StagedElectionTest {
 
     @Test
     void anElectionThatTheRunCutsOffIsNotLost() throws Exception {
-        assertThat(StagedElections.attempts(staged(3, "{ n1: [1] }", "{ at: 399500us, timeout: n1 }"))
+        assertThat(StagedElections.attempts(
+                                staged(3, "{ n1: [1] }", "{ at: 399500us, timeout: n1 }"))
                         .get(0)
                         .result())
                 .isEqualTo(ElectionAttempt.Result.UNDECIDED);

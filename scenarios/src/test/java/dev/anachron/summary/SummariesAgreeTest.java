@@ -171,7 +171,8 @@ class SummariesAgreeTest {
                 });
         ShownFinding.of(judged)
                 .filter(judged.findings()::contains)
-                .ifPresent(told -> assertThat(ViolationRanking.mostTelling(judged)).contains(told));
+                .ifPresent(
+                        told -> assertThat(ViolationRanking.mostTelling(judged)).contains(told));
     }
 
     private static boolean showsStaleness(RunTable table) {
@@ -223,7 +224,8 @@ class SummariesAgreeTest {
                         .distinct())
                 .as(answer)
                 .noneMatch(type -> answer.matches(".*[^.] " + type + "\\b.*"));
-        if (ViolationRanking.mostTelling(report.main()).isPresent() && answer.contains("was cut off, and")) {
+        if (ViolationRanking.mostTelling(report.main()).isPresent()
+                && answer.contains("was cut off, and")) {
             Blame blame = Objects.requireNonNull(Blaming.of(report.main()).blame());
             assertThat(IntStream.range(0, blame.suspects().size())
                             .filter(blame::needs)

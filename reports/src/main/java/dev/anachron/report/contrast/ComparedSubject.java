@@ -9,6 +9,7 @@ import dev.anachron.report.measure.LongestOutage;
 import dev.anachron.report.summary.Lead;
 import dev.anachron.report.summary.RunSummary;
 import dev.anachron.report.summary.VariantSummary;
+
 import java.util.stream.Stream;
 
 /** Chooses the measure or promise by which the variants of a report are compared. */

@@ -5,6 +5,7 @@ import dev.anachron.report.measure.OfferedLoad;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.InitialLogs;
 import dev.anachron.trace.FaultType;
+
 import java.util.List;
 
 /** Decides whether a scenario stages its elections, that is, forces them in order to show them. */

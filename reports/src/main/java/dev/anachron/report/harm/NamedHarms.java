@@ -4,6 +4,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
 import dev.anachron.report.measure.LongestOutage;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

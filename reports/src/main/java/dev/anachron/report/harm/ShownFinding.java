@@ -3,6 +3,7 @@ package dev.anachron.report.harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.violation.Focus;
+
 import java.util.Optional;
 
 /** Tells which finding of a variant is shown: the one that a report selected, or else the main violation. */
@@ -11,7 +12,8 @@ public final class ShownFinding {
 
     /** The finding that terminal, page and slides show. */
     public static Optional<Finding> of(Judged judged) {
-        return Optional.ofNullable(judged.selected()).or(() -> ViolationRanking.mostTelling(judged));
+        return Optional.ofNullable(judged.selected())
+                .or(() -> ViolationRanking.mostTelling(judged));
     }
 
     /** The decisive moment; empty if every promise was kept, or if no proof has a time. */

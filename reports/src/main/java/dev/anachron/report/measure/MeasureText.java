@@ -7,6 +7,7 @@ import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
 import dev.anachron.report.text.Texts;
+
 import java.util.Optional;
 
 /** Writes a measure of a run for readers. */

@@ -4,6 +4,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
 import dev.anachron.scenario.Setup;
+
 import java.util.stream.Stream;
 
 /** Decides whether a variant's table shows availability and outages. That depends on whether its clients have a workload, and on what its question asks. */

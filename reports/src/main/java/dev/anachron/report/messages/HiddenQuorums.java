@@ -107,7 +107,8 @@ public record HiddenQuorums(MessageDiagram diagram) {
 
     /** What nodes sent from a moment on, in the order in which the given node handled it, up to an input. */
     private Stream<Arrow> received(NodeId node, long fromNanos, int input) {
-        return diagram.log().sentBetween(fromNanos, SimTime.NEVER)
+        return diagram.log()
+                .sentBetween(fromNanos, SimTime.NEVER)
                 .filter(arrow -> arrow.to().equals(node) && diagram.isNode(arrow.from()))
                 .filter(arrow -> arrow.came() && arrow.input() <= input)
                 .sorted(Comparator.comparingInt(Arrow::input));

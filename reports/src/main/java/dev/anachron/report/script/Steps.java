@@ -248,7 +248,8 @@ public final class Steps {
         chronicle.forEach(step ->
                 steps.add(new StepResult(step.atNanos(), -1, "", step.text(), step.parties())));
         if (captions.isEmpty()
-                && (OfferedLoad.hasWorkload(judged) || script.size() > OfferedLoad.SHORT_SCRIPT_AT_MOST)) {
+                && (OfferedLoad.hasWorkload(judged)
+                        || script.size() > OfferedLoad.SHORT_SCRIPT_AT_MOST)) {
             return List.copyOf(steps);
         }
         Map<Integer, Operation> operations = operations(script, judged);
@@ -281,9 +282,10 @@ public final class Steps {
     public static List<StepResult> among(List<StepResult> story, Judged judged) {
         // The story of a violation has the steps of the chronicle that matter; the others would
         // follow its conclusion.
-        List<Evidence> chronicle = story.isEmpty() || ViolationRanking.mostTelling(judged).isEmpty()
-                ? new Stories(judged).chronicle()
-                : List.of();
+        List<Evidence> chronicle =
+                story.isEmpty() || ViolationRanking.mostTelling(judged).isEmpty()
+                        ? new Stories(judged).chronicle()
+                        : List.of();
         if (chronicle.isEmpty() && captions(judged).isEmpty()) {
             return story;
         }

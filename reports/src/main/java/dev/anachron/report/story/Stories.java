@@ -93,7 +93,8 @@ public record Stories(Judged judged) {
 
     private boolean isAlwaysTold(Finding limit) {
         return limit.subject().is(Known.EMPTY_READS, Known.BELATED_WRITES)
-                || (judged.isUnmet(limit) && !new Proof(judged, limit).operations().isEmpty())
+                || (judged.isUnmet(limit)
+                        && !new Proof(judged, limit).operations().isEmpty())
                 || (limit.subject().isOfWaits()
                         && Waits.hasStory(limit.checker(), judged.dossier()));
     }

@@ -109,8 +109,9 @@ record MainFinding(Judged judged, Subject subject, Told told) {
             return Stream.concat(Stream.of(first), ViolationRanking.of(judged, subject).stream())
                     .filter(this::isOfRepetition)
                     .findFirst()
-                    .or(() ->
-                            new Stories(judged).explainedNumber(subject).filter(this::isOfRepetition));
+                    .or(() -> new Stories(judged)
+                            .explainedNumber(subject)
+                            .filter(this::isOfRepetition));
         }
         return subject.isOfStaleness()
                         && story(first)
@@ -176,8 +177,10 @@ record MainFinding(Judged judged, Subject subject, Told told) {
                 && (violation.subject().equals(subject.toldBy())
                         || (!subject.is(Known.RETURNED_ITEMS)
                                 && new Stories(judged).explains(violation)
-                                && new Proof(judged, violation).operations().stream()
-                                        .anyMatch(operation -> errors.contains(operation.id()))));
+                                && new Proof(judged, violation)
+                                        .operations().stream()
+                                                .anyMatch(operation ->
+                                                        errors.contains(operation.id()))));
     }
 
     private Optional<Finding> findingOfCount(int errors) {

@@ -73,7 +73,9 @@ public final class Subjects {
         }
         List<Finding> ranked = ViolationRanking.ofPromises(judged, in(judged, subject));
         Stream<String> first = ranked.stream().limit(1).map(Finding::checker);
-        return Stream.concat(first, BrokenPromises.named(violated).stream()).distinct().toList();
+        return Stream.concat(first, BrokenPromises.named(violated).stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether the run has the error that the subject names; unknown for a cost, such as a latency. */

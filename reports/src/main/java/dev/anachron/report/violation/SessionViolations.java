@@ -6,6 +6,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
+
 import java.util.List;
 import java.util.stream.Stream;
 

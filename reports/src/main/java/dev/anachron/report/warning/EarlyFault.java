@@ -3,6 +3,7 @@ package dev.anachron.report.warning;
 import dev.anachron.base.SimTime;
 import dev.anachron.report.Judged;
 import dev.anachron.report.measure.UnmeasuredTime;
+
 import java.util.Optional;
 
 /**

@@ -29,9 +29,8 @@ public final class KeyReplicas {
 
     /** A sentence for the key of the story, and for each key of a script, unless every node is a replica. */
     static Stream<String> sentences(Judged judged, @Nullable Finding shownFinding) {
-        Optional<Operation> wrong = shownFinding == null
-                ? Optional.empty()
-                : new Proof(judged, shownFinding).wrong();
+        Optional<Operation> wrong =
+                shownFinding == null ? Optional.empty() : new Proof(judged, shownFinding).wrong();
         int nodes = judged.setup().cluster().nodes().size();
         return Stream.concat(wrong.stream(), Steps.operations(judged).stream())
                 .map(operation -> operation.command().key())

@@ -42,8 +42,8 @@ public final class Warnings {
                         fewAnswers(judged).stream(),
                         LoadNotices.of(judged),
                         excerpt(judged),
-                        new Vacuity(judged).reasons().stream()
-                                .map(text -> new Warning(Kind.VACUOUS, text)),
+                        new Vacuity(judged)
+                                .reasons().stream().map(text -> new Warning(Kind.VACUOUS, text)),
                         Stream.of(new Warning(Kind.NO_EFFECT, new Vacuity(judged).inVain()))
                                 .filter(warning -> !warning.text().isEmpty()),
                         ofAnswer(judged))

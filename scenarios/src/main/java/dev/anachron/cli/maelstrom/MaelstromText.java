@@ -92,9 +92,10 @@ final class MaelstromText {
                 parts.story(judged, finding, false);
             }
         }
-        new Stories(judged).unanswered().stream()
-                .limit(1)
-                .forEach(finding -> parts.story(judged, finding, false));
+        new Stories(judged)
+                .unanswered().stream()
+                        .limit(1)
+                        .forEach(finding -> parts.story(judged, finding, false));
         terminal.out().flush();
     }
 

@@ -25,7 +25,9 @@ public final class Blaming {
 
     /** Adds the faults that the main violation needs, if there is a violation. */
     public static Judged of(Judged judged) {
-        return ViolationRanking.mostTelling(judged).map(finding -> of(judged, finding)).orElse(judged);
+        return ViolationRanking.mostTelling(judged)
+                .map(finding -> of(judged, finding))
+                .orElse(judged);
     }
 
     /** Adds the faults that this violation needs. */

@@ -52,7 +52,9 @@ public final class Missing {
      * violation.
      */
     public static Judged of(Judged judged) {
-        return ViolationRanking.mostTelling(judged).map(finding -> of(judged, finding)).orElse(judged);
+        return ViolationRanking.mostTelling(judged)
+                .map(finding -> of(judged, finding))
+                .orElse(judged);
     }
 
     /** Adds to the blame the messages that would have prevented this violation. */

@@ -258,9 +258,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         }
 
         boolean isOpenAmong(List<Seen> some) {
-            return excusable
-                    && seen != null
-                    && seen.among(some, true) == FaultComparison.OPEN;
+            return excusable && seen != null && seen.among(some, true) == FaultComparison.OPEN;
         }
 
         Ending among(List<Seen> all, boolean partial) {

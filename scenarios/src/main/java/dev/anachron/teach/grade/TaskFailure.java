@@ -201,7 +201,8 @@ sealed interface TaskFailure {
     }
 
     private static Stream<String> steps(Specimen run, Finding finding) {
-        return new Stories(run.judged()).steps(finding).stream()
-                .map(step -> "  " + SimTime.moment(step.atNanos()) + "  " + step.text());
+        return new Stories(run.judged())
+                .steps(finding).stream()
+                        .map(step -> "  " + SimTime.moment(step.atNanos()) + "  " + step.text());
     }
 }

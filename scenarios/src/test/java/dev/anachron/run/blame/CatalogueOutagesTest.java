@@ -137,10 +137,11 @@ class CatalogueOutagesTest {
         Judged judged = Judgement.check(
                         List.of(new Simulated(told, Simulation.run(told.setup(), scenario.seed()))))
                 .get(0);
-        assertThat(new Stories(judged).unanswered().stream()
-                        .flatMap(finding -> new Stories(judged).steps(finding).stream())
-                        .map(Evidence::text)
-                        .collect(Collectors.joining("\n")))
+        assertThat(new Stories(judged)
+                        .unanswered().stream()
+                                .flatMap(finding -> new Stories(judged).steps(finding).stream())
+                                .map(Evidence::text)
+                                .collect(Collectors.joining("\n")))
                 .contains(cause);
     }
 

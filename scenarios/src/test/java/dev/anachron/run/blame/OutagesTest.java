@@ -63,9 +63,8 @@ class OutagesTest {
         Judged judged = run(SILENT.formatted(settings == null ? "" : settings, fault));
         Finding finding = new Stories(judged).unanswered().get(0);
         assertThat(finding.promise()).isEqualTo("unavailable-for < 2s");
-        String story = new Stories(judged).steps(finding).stream()
-                .map(one -> one.text())
-                .collect(Collectors.joining("\n"));
+        String story = new Stories(judged)
+                .steps(finding).stream().map(one -> one.text()).collect(Collectors.joining("\n"));
         assertThat(story).contains(step).contains(cause);
     }
 

@@ -149,8 +149,8 @@ class HuntTest {
             try (TraceStores stores = TraceStores.temporary()) {
                 Judged judged =
                         Specimen.of(EditableScenario.of(found.yaml()), stores).judged();
-                story = new Claims(
-                        new Stories(judged).claims(new Stories(judged).explained().get(0)));
+                story = new Claims(new Stories(judged)
+                        .claims(new Stories(judged).explained().get(0)));
             }
         }
         assertThat(story.list()).hasAtLeastOneElementOfType(EventClaim.Unaware.class);

@@ -30,7 +30,9 @@ record LatencyDetails(Judged judged, List<RequestAccount> kinds) {
                 .toList();
         return List.of(
                 Enumerations.all(counts)
-                        + UnmeasuredTime.windowText(judged).map(time -> " " + time).orElse("")
+                        + UnmeasuredTime.windowText(judged)
+                                .map(time -> " " + time)
+                                .orElse("")
                         + (troubles.isEmpty()
                                 ? ", all answered."
                                 : ", of which " + Enumerations.all(troubles) + "."),

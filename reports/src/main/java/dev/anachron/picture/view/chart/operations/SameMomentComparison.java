@@ -116,8 +116,10 @@ public final class SameMomentComparison extends Comparison {
 
     private static Optional<Breach> breach(Judged judged) {
         List<Operation> history = judged.operations();
-        List<Operation> proof =
-                ShownFinding.of(judged).map(finding -> new Proof(judged, finding)).map(Proof::operations).orElse(List.of());
+        List<Operation> proof = ShownFinding.of(judged)
+                .map(finding -> new Proof(judged, finding))
+                .map(Proof::operations)
+                .orElse(List.of());
         if (proof.isEmpty()) {
             return Optional.empty();
         }
@@ -136,7 +138,9 @@ public final class SameMomentComparison extends Comparison {
         Map<String, List<Span>> spansByKind = new LinkedHashMap<>();
         for (Judged judged : variants) {
             SortedSet<Integer> stale = OperationsChart.stale(judged);
-            Optional<Operation> wrong = ShownFinding.of(judged).map(finding -> new Proof(judged, finding)).flatMap(Proof::wrong);
+            Optional<Operation> wrong = ShownFinding.of(judged)
+                    .map(finding -> new Proof(judged, finding))
+                    .flatMap(Proof::wrong);
             for (NodeId client : breach.clients()) {
                 List<Operation> ofClient =
                         judged.dossier().byClient().getOrDefault(client, List.of());
