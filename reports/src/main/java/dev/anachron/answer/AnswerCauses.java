@@ -2,6 +2,7 @@ package dev.anachron.answer;
 
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.Enumerations;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
@@ -12,8 +13,6 @@ import dev.anachron.explain.text.Narrator;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.story.RerunSentences;
 import dev.anachron.report.story.Stories;
 import dev.anachron.report.summary.Lead;
@@ -21,6 +20,10 @@ import dev.anachron.report.summary.VariantSummary;
 import dev.anachron.report.violation.Proof;
 import dev.anachron.report.violation.SimilarViolations;
 import dev.anachron.report.violation.TwoHolders;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Subject.Overall;
+import dev.anachron.subject.Trait;
 
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +46,7 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
     /** The cause from the story, or else the decisive faults; empty if the story is not about the variant's result. */
     String text() {
         Finding finding = shown.explained();
-        if (shown.subject().is(Known.OUTCOME)
+        if (shown.subject().is(Overall.OUTCOME)
                 && shown.lead() != Lead.OUTAGE
                 && TwoHolders.of(judged).isPresent()) {
             return ControlCharacters.escaped(TwoHolders.of(judged).orElseThrow().clause()) + ".";
@@ -56,7 +59,7 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
         // A fault is not decisive for errors that also happen without it.
         List<String> decisiveFaults = shown.wrong()
                         && !reruns.oneFaultExplainsAll()
-                        && !shown.subject().isOfStaleness()
+                        && !shown.subject().isIn(Family.STALENESS)
                 ? List.of()
                 : reruns.decisiveFaults();
         boolean hasFault = !decisiveFaults.isEmpty() && decisiveFaults.size() <= 2;
@@ -83,8 +86,8 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
 
     /** If stale reads may have several causes, the sentence says which read it explains. */
     private String whichReadPrefix(Finding finding, RerunSentences reruns) {
-        if (!shown.subject().isOfStaleness()
-                || Findings.number(judged, Known.STALE_READS) < 2
+        if (!shown.subject().isIn(Family.STALENESS)
+                || Findings.number(judged, Measures.STALE_READS) < 2
                 || judged.faults().isEmpty()
                 || reruns.oneFaultExplainsAll()) {
             return "";
@@ -104,7 +107,7 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
         return storySubject.equals(subject)
                 || shown.lead() == Lead.OUTAGE
                 || (shown.status() == Status.UNKNOWN
-                        && storySubject.isOfWaits()
-                        && !subject.isOfStaleness());
+                        && storySubject.has(Trait.OF_WAITS)
+                        && !subject.isIn(Family.STALENESS));
     }
 }

@@ -5,6 +5,7 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Measures;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.explain.OutageClaim;
@@ -17,7 +18,6 @@ import dev.anachron.explain.text.Narrator;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
@@ -82,7 +82,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
     }
 
     private boolean isQueueGrowing() {
-        return Findings.number(judged, Known.QUEUE_GROWTH) > 0;
+        return Findings.number(judged, Measures.QUEUE_GROWTH) > 0;
     }
 
     private boolean waitedForTimer(Interval time) {

@@ -4,14 +4,14 @@ import dev.anachron.answer.Answer.Part;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.requests.Quantiles.Sample;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
-import dev.anachron.report.Known;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.harm.ShownFinding;
 import dev.anachron.report.text.Texts;
@@ -22,6 +22,7 @@ import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Sentence.Blank;
 import dev.anachron.scenario.Sentence.Named;
 import dev.anachron.scenario.Sentence.Words;
+import dev.anachron.subject.Subject;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -114,18 +115,18 @@ public record AuthorTemplates(Report report) {
         if (blank.name().equals(Sentence.CLIENT) || blank.name().equals(Sentence.SERVER)) {
             return party(judged, blank.name()).map(name -> new Part(name, ""));
         }
-        boolean countsErrors = MeasureWords.countsErrors(blank.name());
+        Subject subject = SubjectNames.parse(blank.name());
         // A count of 0 needs another sentence, unless the author expects it.
         boolean mustNotBeZero = !blank.plural().isEmpty()
                 && judged.expectations().stream()
-                        .noneMatch(met -> met.expectation().subject().equals(blank.name()));
-        return Findings.measured(judged, blank.name())
+                        .noneMatch(met -> met.expectation().subject().equals(subject));
+        return Findings.measured(judged, subject)
                 .map(measured -> asInTables(measured, judged))
                 .filter(measured -> Double.isFinite(measured.value()))
                 .filter(measured -> !mustNotBeZero || measured.value() != 0)
                 .map(measured -> new Part(
                         text(measured, blank),
-                        countsErrors && measured.value() > 0 ? "wrong" : ""));
+                        subject.countsErrors() && measured.value() > 0 ? "wrong" : ""));
     }
 
     /** Marks a percentile of latency as a lower bound if it falls on an unanswered request, as the tables do. */
@@ -158,7 +159,7 @@ public record AuthorTemplates(Report report) {
 
     private static String bareValue(Measured measured) {
         double value = measured.value();
-        if (measured.subject().is(Known.AVAILABILITY)) {
+        if (measured.measure().is(Measures.AVAILABILITY)) {
             return Texts.percent(value, "more than ", "less than ");
         }
         return switch (measured.unit()) {

@@ -2,14 +2,13 @@ package dev.anachron.answer;
 
 import dev.anachron.answer.Answer.Part;
 import dev.anachron.base.ControlCharacters;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.content.SetUpLine;
 import dev.anachron.report.contrast.ComparedSubject;
@@ -21,6 +20,9 @@ import dev.anachron.report.script.Steps;
 import dev.anachron.report.summary.Lead;
 import dev.anachron.report.summary.VariantSummary;
 import dev.anachron.report.text.Texts;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Trait;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -94,12 +96,13 @@ final class RunAnswer {
         // The cause of an outage must not seem to explain a promise that held.
         boolean causeOfHarm = !cause.isEmpty()
                 && shown.lead() == Lead.OUTAGE
-                && !shown.subject().isOfWaits();
+                && !shown.subject().has(Trait.OF_WAITS);
         return new VariantWords(
                 resultClauses(judged, shown, outcome.equals(mainOutcome)),
                 causeOfHarm ? "" : cause,
                 causeOfHarm
-                        ? Texts.closed(ResultSentences.clause(judged, Known.OUTAGE)) + " " + cause
+                        ? Texts.closed(ResultSentences.clause(judged, Measures.OUTAGE)) + " "
+                                + cause
                         : other,
                 prices,
                 isGood(outcome, shown));
@@ -113,7 +116,7 @@ final class RunAnswer {
                     && ResultSentences.promise(judged(outcome), subject).stream()
                             .allMatch(finding -> finding.verdict().tested());
         }
-        return (subject.isOfStaleness() || subject.is(Known.OUTAGE))
+        return (subject.isIn(Family.STALENESS) || subject.is(Measures.OUTAGE))
                 ? outcome.cost(subject) == 0
                 : outcome.cost(subject) < mainOutcome.cost(subject);
     }
@@ -140,9 +143,9 @@ final class RunAnswer {
 
     /** Says that no read was stale or no write was lost, since a question without {@code about} may be about any harm. */
     private Optional<String> absentHarms() {
-        return Stream.of(Known.STALE_READS, Known.LOST_WRITES)
+        return Stream.of(Measures.STALE_READS, Measures.LOST_WRITES)
                 .filter(harm -> report.variants().stream()
-                        .allMatch(variant -> harm == Known.LOST_WRITES
+                        .allMatch(variant -> harm == Measures.LOST_WRITES
                                 ? Harm.lostNothing(variant)
                                 : Findings.number(variant, harm) == 0
                                         && variant.history().reads().anyMatch(Operation::ok)))

@@ -38,7 +38,7 @@ public record ShortStory(String heading, List<Evidence> steps, String reruns) {
                                 OutageClaim.Outage.class)
                         .anyMatch(all::has)
                 || (all.has(TransactionClaim.NoSerialOrder.class)
-                        && Isolation.MAP.has(focus.finding().checker()));
+                        && Isolation.MAP.has(focus.finding().subject()));
         return new ShortStory(
                 endsWithVerdict ? "" : focus.heading(judged),
                 new Narrator(judged.dossier()).sentences(ShortAnswer.brief(all.list())),

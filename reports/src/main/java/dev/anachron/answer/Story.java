@@ -1,7 +1,6 @@
 package dev.anachron.answer;
 
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.report.Judged;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.story.Stories;
@@ -9,6 +8,7 @@ import dev.anachron.report.summary.RunSummary;
 import dev.anachron.report.summary.VariantSummary;
 import dev.anachron.report.text.Texts;
 import dev.anachron.report.violation.Focus;
+import dev.anachron.subject.Trait;
 
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public record Story(String title, String heading, List<Evidence> steps) {
     }
 
     private static String title(Focus focus, Judged judged, VariantSummary shown) {
-        if (Waits.isAbout(focus.finding().checker())) {
+        if (focus.finding().subject().has(Trait.OF_WAITS)) {
             return "What was waited for";
         }
         // The story of the stalest read is about a number, but it proves a violation. The story of

@@ -1,11 +1,11 @@
 package dev.anachron.answer;
 
 import dev.anachron.base.Counts;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.report.harm.BrokenPromises;
 import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.report.text.Texts;
 import dev.anachron.report.warning.Warning;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 
@@ -137,25 +137,24 @@ public record SweepAnswer(Summary summary) {
 
     /** A run for each promise that the table names as violated: that of the question first, and then the gravest. */
     public List<Replay> violations() {
-        Map<String, Replay> replays = new LinkedHashMap<>();
-        String asked = summary.tables().subject().toldBy().key();
+        Map<Subject, Replay> replays = new LinkedHashMap<>();
+        Subject asked = summary.tables().subject().toldBy();
         for (Tally tally : summary.tallies()) {
-            List<String> named = BrokenPromises.named(tally.violated().keySet());
+            List<Subject> named = BrokenPromises.named(tally.violated().keySet());
             tally.violated().forEach((promise, seeds) -> {
                 if (promise.equals(asked) || named.contains(promise)) {
                     replays.putIfAbsent(
                             promise,
                             new Replay(
-                                    "To repeat a run that violated " + PromiseNouns.of(promise)
-                                            + ":",
+                                    "To repeat a run that violated " + promise.noun() + ":",
                                     seeds.first().getFirst().replay()));
                 }
             });
         }
         return replays.keySet().stream()
-                .sorted(Comparator.comparing((String name) -> !name.equals(asked))
+                .sorted(Comparator.comparing((Subject promise) -> !promise.equals(asked))
                         .thenComparing(BrokenPromises.gravestFirst()))
-                .map(name -> Objects.requireNonNull(replays.get(name)))
+                .map(promise -> Objects.requireNonNull(replays.get(promise)))
                 .toList();
     }
 }

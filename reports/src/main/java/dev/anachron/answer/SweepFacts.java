@@ -1,18 +1,18 @@
 package dev.anachron.answer;
 
 import dev.anachron.base.Counts;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.words.MeasureSentences;
-import dev.anachron.check.words.PromiseWords;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.ResultTables;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.text.Texts;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
@@ -114,9 +114,9 @@ record SweepFacts(Summary summary) {
     /** A setting whose requests all failed has no number, and must still be worded. */
     private boolean hasValue(Outcome outcome) {
         Subject subject = summary.tables().subject();
-        return outcome.promises().containsKey(subject.key())
+        return outcome.promises().containsKey(subject)
                 || !outcome.number(subject).text().isEmpty()
-                || tally(outcome).failures(Quantity.of(subject.key())).failed() > 0;
+                || tally(outcome).failures(Quantity.of(subject)).failed() > 0;
     }
 
     private boolean fails(Outcome outcome) {
@@ -156,48 +156,50 @@ record SweepFacts(Summary summary) {
         }
         String won = "the election " + (tally.omitsEarlyElections() ? "after the first fault " : "")
                 + "was won by " + SweepTable.winners(tally);
-        return subject.is(Known.ELECTIONS) ? List.of(won) : List.of(won, value);
+        return subject.is(Measures.ELECTIONS) ? List.of(won) : List.of(won, value);
     }
 
     private String clause(Outcome outcome, Subject subject) {
-        Outcome.Verdicts verdicts = outcome.promises().get(subject.key());
+        Outcome.Verdicts verdicts = outcome.promises().get(subject);
         Amount number = outcome.number(subject);
         if (verdicts != null) {
-            return PromiseWords.clause(subject.key(), verdicts.status(), verdicts.tested())
+            return ResultSentences.verdict(subject, verdicts.status(), verdicts.tested())
                     + outcome.inRuns(verdicts.runs(), " runs");
-        } else if (subject.is(Known.OUTAGE)
+        } else if (subject.is(Measures.OUTAGE)
                 && outcome.outage() != null
                 && !outcome.isMean(subject)) {
             return ResultSentences.outage(outcome.outage());
-        } else if (!number.exists()) {
+        }
+        if (!number.exists() || !(subject instanceof Measure measure)) {
             return (number.mark() == Amount.Mark.REFUSED
                             ? "requests were refused, so there is no "
                             : "no run measured the ")
-                    + subject.words();
+                    + subject.label();
         }
-        String text = MeasureSentences.withAmount(subject.key(), number.value(), number.words());
+        String text = MeasureSentences.withAmount(measure, number.value(), number.words());
         if (number.value() == 0) {
             return text;
         }
         text += basis(outcome, subject);
-        Amount age = outcome.number(Known.STALENESS_MAX);
-        if (!subject.is(Known.STALE_READS) || !age.exists()) {
+        Amount age = outcome.number(Measures.STALENESS_MAX);
+        if (!subject.is(Measures.STALE_READS) || !age.exists()) {
             return text;
         }
-        boolean hasShare = outcome.number(Known.STALE_SHARE).exists();
-        return (hasShare ? clause(outcome, Known.STALE_SHARE) : text) + ", by up to " + age.text();
+        boolean hasShare = outcome.number(Measures.STALE_SHARE).exists();
+        return (hasShare ? clause(outcome, Measures.STALE_SHARE) : text) + ", by up to "
+                + age.text();
     }
 
     /** A suffix that says what a number is based on, such as "(mean of 20 runs)"; empty if it cannot be misread. */
     private String basis(Outcome outcome, Subject measure) {
         String runs = Counts.grouped(outcome.runs(), "run");
-        long requests = tally(outcome).failures(Quantity.of(measure.key())).all();
+        long requests = tally(outcome).failures(Quantity.of(measure)).all();
         if (outcome.isMean(measure)) {
             return " (mean of " + runs + ")";
         } else if (outcome.runs() > 1 && measure.countsErrors()) {
             return " in " + runs;
         }
-        return OperationLatency.named(measure.key())
+        return OperationLatency.of(measure)
                 .filter(latency -> latency.countsAllSent() && requests > 0)
                 .map(OperationLatency::percentile)
                 .filter(percentile -> !percentile.equals(Percentile.MAX)

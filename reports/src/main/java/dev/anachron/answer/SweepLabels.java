@@ -1,10 +1,8 @@
 package dev.anachron.answer;
 
 import dev.anachron.base.Lists;
-import dev.anachron.check.SelectedMeasure;
-import dev.anachron.check.words.MeasureWords;
-import dev.anachron.check.words.PromiseNouns;
-import dev.anachron.sweep.Quantity;
+import dev.anachron.check.Measure;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 import java.util.Map;
@@ -43,13 +41,10 @@ public final class SweepLabels {
                 .replace('-', ' ');
     }
 
-    /** @param authorLabels the author's own words, by the names of measures */
-    public static String ofQuantity(String name, Map<String, String> authorLabels) {
-        String whole = SelectedMeasure.wholeOf(name);
-        String usual = Quantity.of(name).isChance()
-                ? "chance of violating " + PromiseNouns.of(whole)
-                : MeasureWords.of(whole).noun();
-        return authorLabels.getOrDefault(name, authorLabels.getOrDefault(whole, usual))
-                + SelectedMeasure.suffix(name);
+    /** @param authorLabels the author's own words, by the keys of measures */
+    public static String ofQuantity(Subject subject, Map<String, String> authorLabels) {
+        String usual = (subject instanceof Measure ? "" : "chance of violating ") + subject.noun();
+        String ofWhole = authorLabels.getOrDefault(subject.whole().key(), usual);
+        return authorLabels.getOrDefault(subject.key(), ofWhole) + subject.clientsSuffix();
     }
 }

@@ -2,7 +2,7 @@ package dev.anachron.answer;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.measure.LeaderChanges;
+import dev.anachron.check.Measures;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.RoleSpan;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record UnreplacedLeader(NodeId node, boolean crashed, boolean ledAgain) {
     /** Such a leader of the run; of several, one that never led again. */
     static Optional<UnreplacedLeader> of(Judged judged) {
-        return Findings.number(judged, LeaderChanges.NAME) == 0
+        return Findings.number(judged, Measures.LEADER_CHANGES) == 0
                 ? judged.dossier().parts().stream()
                         .flatMap(UnreplacedLeader::inShard)
                         .min(Comparator.comparing(UnreplacedLeader::ledAgain))

@@ -1,16 +1,13 @@
 package dev.anachron.answer;
 
 import dev.anachron.check.Measurement;
-import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.ShownLatency;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.contrast.ComparedSubject;
 import dev.anachron.report.election.ElectionWinners;
@@ -27,6 +24,8 @@ import dev.anachron.report.summary.VariantSummary;
 import dev.anachron.report.text.Texts;
 import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.report.warning.UnspreadWrites;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Subject.Overall;
 
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +51,7 @@ public record VariantHeadline(String value, String what, String but, String styl
 
     /** The subjects that measure an amount, so that one addition of 50 must not read as 50 additions. */
     private static final List<Subject> SUMS =
-            List.of(Known.LOST_ADDITIONS, Known.SURPLUS_ADDITIONS);
+            List.of(Measures.LOST_ADDITIONS, Measures.SURPLUS_ADDITIONS);
 
     private static final Pattern BEFORE_UNIT = Pattern.compile("(\\d) (m?s\\b|%)");
 
@@ -101,9 +100,10 @@ public record VariantHeadline(String value, String what, String but, String styl
 
     /** The parts of {@link VariantWords} that a card has room for: the value, and the gravest other harm. */
     private static VariantHeadline of(Judged judged, VariantSummary shown) {
-        boolean unharmed = shown.subject().is(Known.OUTCOME) && !shown.wrong();
-        Subject subject =
-                unharmed && LongestOutage.of(judged).isPresent() ? Known.OUTAGE : shown.subject();
+        boolean unharmed = shown.subject().is(Overall.OUTCOME) && !shown.wrong();
+        Subject subject = unharmed && LongestOutage.of(judged).isPresent()
+                ? Measures.OUTAGE
+                : shown.subject();
         VariantHeadline result = switch (unharmed ? shown.lead() : Lead.SUBJECT) {
             case LAST_STEP -> ofClause(Steps.outcomes(judged).getFirst());
             case ATTEMPTS -> ofClause(new ElectionWinners(judged).withVotes());
@@ -113,7 +113,7 @@ public record VariantHeadline(String value, String what, String but, String styl
                 VariantWords.otherHarm(NamedHarms.of(judged), subject, shown.status(), Prices.NONE);
         String but = Texts.joined(
                 " and ",
-                harm.map(otherHarm -> otherHarm.is(Known.OUTAGE)
+                harm.map(otherHarm -> otherHarm.is(Measures.OUTAGE)
                                 ? "an outage of " + MeasureText.of(judged, otherHarm)
                                         + Outcome.whose(judged, otherHarm)
                                 : result(judged, otherHarm).brief())
@@ -138,10 +138,10 @@ public record VariantHeadline(String value, String what, String but, String styl
         if (shown.status() == Status.UNKNOWN) {
             boolean cost =
                     !Double.isNaN(Findings.compared(judged, subject)) && !subject.countsErrors();
-            return cost || subject.is(Known.OUTCOME) ? PLAIN : OPEN;
+            return cost || subject.is(Overall.OUTCOME) ? PLAIN : OPEN;
         }
         boolean tested = number.map(measurement -> !measurement.failures().areAll())
-                .orElse(subject.is(Known.PROMISES) || Harm.isKept(judged, subject));
+                .orElse(subject.is(Overall.PROMISES) || Harm.isKept(judged, subject));
         return tested && new Vacuity(judged).isRealTest() ? GOOD : OPEN;
     }
 
@@ -150,8 +150,8 @@ public record VariantHeadline(String value, String what, String but, String styl
         double value = Findings.compared(judged, subject);
         Optional<Judged.Finding> promise = ResultSentences.promise(judged, subject);
         if (Double.isNaN(value)
-                || subject.is(Known.MISSING_MONEY)
-                || ShownLatency.of(subject.key(), judged.dossier())
+                || subject.is(Measures.MISSING_MONEY)
+                || ShownLatency.of(subject, judged.dossier())
                         .filter(ShownLatency::isRefused)
                         .isPresent()
                 || (value > 0 && SUMS.contains(subject))
@@ -160,18 +160,18 @@ public record VariantHeadline(String value, String what, String but, String styl
             Subject worded = promise.map(Judged.Finding::subject).orElse(subject);
             return ofClause(ResultSentences.clause(judged, worded));
         }
-        Measured measured = judged.measured(subject.key());
-        Optional<String> leftOut = ShownLatency.of(subject.key(), judged.dossier())
+        Measured measured = judged.measured(subject);
+        Optional<String> leftOut = ShownLatency.of(subject, judged.dossier())
                 .flatMap(shown -> shown.account().losses())
                 .or(measured::failuresLeftOut)
                 .filter(text ->
                         !subject.countsErrors() || measured.result().failures().areAll());
-        String noun = MeasureWords.of(subject.key()).after(value)
-                + SelectedMeasure.suffix(subject.key())
+        String noun = measured.measure().words().after(value)
+                + measured.measure().clientsSuffix()
                 + UnspreadWrites.suffix(judged, subject)
                 + UnmeasuredTime.suffix(judged, subject)
                 + Outcome.whose(judged, subject)
-                + (subject.is(Known.ELECTIONS) && StagedElections.areStaged(judged)
+                + (subject.is(Measures.ELECTIONS) && StagedElections.areStaged(judged)
                         ? ": " + new ElectionWinners(judged).text()
                         : "");
         return new VariantHeadline(MeasureText.of(judged, subject), noun, leftOut.orElse(""), "");

@@ -2,18 +2,17 @@ package dev.anachron.answer;
 
 import dev.anachron.answer.Table.Cell;
 import dev.anachron.answer.Table.Column;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.words.MeasureWords;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.Outcome.Verdicts;
 import dev.anachron.comparison.RequestColumn;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.text.Texts;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,10 +66,12 @@ final class VariantTable {
                 .distinct()
                 .filter(name -> !asked.contains(name) && !isInRequestTable(name))
                 .filter(name -> tables.asked().contains(name)
-                        || name.is(Known.LOST_WRITES)
-                        || ((withLeaderChanges || !name.is(Known.LEADER_CHANGES)) && occurs(name)))
+                        || name.is(Measures.LOST_WRITES)
+                        || ((withLeaderChanges || !name.is(Measures.LEADER_CHANGES))
+                                && occurs(name)))
                 .forEach(this::addNumber);
-        if (outcomes.stream().allMatch(outcome -> outcome.number(Known.OUTAGE).value() == 0)) {
+        if (outcomes.stream()
+                .allMatch(outcome -> outcome.number(Measures.OUTAGE).value() == 0)) {
             equalNumbers.add(Cell.of("no outage"));
         } else {
             add(Column.words("longest outage"), VariantTable::outage);
@@ -87,7 +88,7 @@ final class VariantTable {
         List<Row> rows = tables.requests().rows();
         // Without a question, the phases say more about the median than the whole run does.
         boolean unasked = measure.equals(tables.subject()) && !tables.isAsked();
-        return (measure.is(Known.OUTAGE) && !outcomes.getFirst().isMean(measure))
+        return (measure.is(Measures.OUTAGE) && !outcomes.getFirst().isMean(measure))
                 || RequestColumn.ALL.stream()
                         .anyMatch(column -> column.shows(measure)
                                 && column.hasCells(rows)
@@ -98,15 +99,14 @@ final class VariantTable {
 
     private void addNumber(Subject measure) {
         add(
-                Column.number((measure.is(Known.OUTAGE) ? "mean " : "")
-                        + MeasureWords.label(measure.key())),
+                Column.number((measure.is(Measures.OUTAGE) ? "mean " : "") + measure.label()),
                 outcome -> {
                     Amount number = outcome.number(measure);
                     return new Cell(
                             tables.asked().contains(measure)
                                     ? number.withInterval()
                                     : number.text(),
-                            (measure.countsErrors() || measure.isOfStaleness())
+                            (measure.countsErrors() || measure.isIn(Family.STALENESS))
                                     && Math.abs(number.value()) > 0);
                 });
     }
@@ -114,7 +114,7 @@ final class VariantTable {
     private static Cell outage(Outcome outcome) {
         Outcome.Unserved outage = outcome.outage();
         return outage == null
-                ? Cell.of(outcome.number(Known.OUTAGE).text())
+                ? Cell.of(outcome.number(Measures.OUTAGE).text())
                 : Cell.of(
                         outage.length().value() == 0
                                 ? "none"
@@ -133,9 +133,9 @@ final class VariantTable {
     }
 
     private void addPromises(int limit) {
-        List<String> further = new ArrayList<>();
+        List<Subject> further = new ArrayList<>();
         int columns = 0;
-        for (String promise : tables.promises()) {
+        for (Subject promise : tables.promises()) {
             Verdicts first = outcomes.getFirst().promises().get(promise);
             if (first != null
                     && outcomes.stream()
@@ -145,32 +145,31 @@ final class VariantTable {
                             == 1) {
                 equalPromises
                         .computeIfAbsent(verdictLabel(first), _ -> new ArrayList<>())
-                        .add(PromiseNouns.of(promise)
-                                + outcomes.getFirst().inRuns(first.runs(), " runs"));
+                        .add(promise.noun() + outcomes.getFirst().inRuns(first.runs(), " runs"));
             } else if (columns++ < limit
                     || outcomes.stream().noneMatch(outcome -> isViolated(outcome, promise))) {
-                add(Column.words(promise), outcome -> cell(outcome, promise));
+                add(Column.words(promise.key()), outcome -> cell(outcome, promise));
             } else {
                 further.add(promise);
             }
         }
         add(Column.words("also violated"), outcome -> {
             List<String> violated = new ArrayList<>();
-            for (String name : further) {
-                Verdicts verdicts = outcome.promises().get(name);
-                if (verdicts != null && isViolated(outcome, name)) {
-                    violated.add(PromiseNouns.of(name) + outcome.inRuns(verdicts.violated(), ""));
+            for (Subject promise : further) {
+                Verdicts verdicts = outcome.promises().get(promise);
+                if (verdicts != null && isViolated(outcome, promise)) {
+                    violated.add(promise.noun() + outcome.inRuns(verdicts.violated(), ""));
                 }
             }
             return new Cell(String.join(", ", violated), !violated.isEmpty());
         });
     }
 
-    private static boolean isViolated(Outcome outcome, String promise) {
-        return outcome.status(Subject.named(promise)) == Status.INVALID;
+    private static boolean isViolated(Outcome outcome, Subject promise) {
+        return outcome.status(promise) == Status.INVALID;
     }
 
-    private static Cell cell(Outcome outcome, String promise) {
+    private static Cell cell(Outcome outcome, Subject promise) {
         Verdicts verdicts = outcome.promises().get(promise);
         if (verdicts == null) {
             return Cell.of("-");

@@ -1,10 +1,12 @@
 package dev.anachron.answer;
 
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.harm.Harm;
 import dev.anachron.report.text.Texts;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +31,15 @@ record VariantWords(List<String> value, String cause, String harm, Prices prices
      */
     static Optional<Subject> otherHarm(
             List<Subject> harms, Subject subject, Status status, Prices prices) {
-        boolean reportsError =
-                status == Status.INVALID || (subject.isOfStaleness() && !subject.countsErrors());
-        Subject counted = subject.isOfStaleness() ? Known.STALE_READS : subject;
+        boolean reportsError = status == Status.INVALID
+                || (subject.isIn(Family.STALENESS) && !subject.countsErrors());
+        Subject counted = subject.isIn(Family.STALENESS) ? Measures.STALE_READS : subject;
         return harms.stream()
                 .filter(harm -> !(reportsError && new Harm(harm).isAbout(counted)))
                 // Beside a concrete error, linearizability would only displace an outage.
-                .filter(harm -> !(status == Status.INVALID && harm.is(Known.LINEARIZABLE)))
-                .filter(harm -> !harm.is(Known.OUTAGE)
-                        || (!subject.whole().isOfAvailability()
+                .filter(harm -> !(status == Status.INVALID && harm.is(Promise.LINEARIZABLE)))
+                .filter(harm -> !harm.is(Measures.OUTAGE)
+                        || (!subject.whole().isIn(Family.AVAILABILITY)
                                 && prices.answers().isEmpty()))
                 .findFirst();
     }

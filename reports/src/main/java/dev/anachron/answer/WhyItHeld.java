@@ -8,7 +8,6 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.Violation;
 import dev.anachron.check.measure.Outage;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.RollCall;
 import dev.anachron.explain.builder.StoryBuilder;
@@ -23,7 +22,6 @@ import dev.anachron.history.Outcome;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Subject;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.script.Replies;
 import dev.anachron.report.script.Steps;
@@ -31,7 +29,9 @@ import dev.anachron.report.summary.ShownRequests;
 import dev.anachron.report.text.Texts;
 import dev.anachron.report.violation.Focus;
 import dev.anachron.report.violation.Proof;
+import dev.anachron.scenario.Expectation;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Subject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,7 +72,7 @@ public final class WhyItHeld {
                         report.summary().focus(report.main()).stream()
                                 .map(other -> other.finding().subject()),
                         Stream.of(report.summary().promise()),
-                        judged.variant().expectations().stream().map(Subject::of))
+                        judged.variant().expectations().stream().map(Expectation::subject))
                 .flatMap(names -> names)
                 .flatMap(name -> Findings.named(judged, name).stream())
                 .filter(finding -> finding.verdict().status() == Status.VALID)
@@ -122,22 +122,23 @@ public final class WhyItHeld {
 
     /** The kept promise, or the number of errors if these are what went wrong in the other variant. */
     private String heading(Finding kept, VariantHeadline headline) {
-        String broken = mainFailure == null ? "" : mainFailure.finding().checker();
-        boolean counted = headline.good() && MeasureWords.countsErrors(broken);
-        String checker = counted ? broken : kept.checker();
-        return checker + ": "
+        Subject broken =
+                mainFailure == null ? Subject.NONE : mainFailure.finding().subject();
+        boolean counted = headline.good() && broken.countsErrors();
+        Subject subject = counted ? broken : kept.subject();
+        return subject.key() + ": "
                 + Texts.closed(counted ? headline.brief() : kept.verdict().reason())
-                + difference(checker);
+                + difference(subject);
     }
 
     /** Names the variant that broke the promise. */
-    private String difference(String kept) {
-        if (mainFailure == null || !kept.equals(mainFailure.finding().checker())) {
+    private String difference(Subject kept) {
+        if (mainFailure == null || !kept.equals(mainFailure.finding().subject())) {
             return "";
         }
 
         return " ‘" + report.main().name() + "’ "
-                + (MeasureWords.countsErrors(kept) ? "had such errors." : "violated this promise.");
+                + (kept.countsErrors() ? "had such errors." : "violated this promise.");
     }
 
     private void addStep(String beginning, Claim path) {

@@ -7,18 +7,17 @@ import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.check.measure.ShownLatency;
-import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.comparison.Row.Setting;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.harm.Harm;
 import dev.anachron.report.harm.NamedHarms;
 import dev.anachron.report.measure.LongestOutage;
 import dev.anachron.report.measure.OfferedLoad;
 import dev.anachron.report.text.Texts;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Subject.Overall;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,13 +40,13 @@ import org.jspecify.annotations.Nullable;
 public record Outcome(
         Setting setting,
         long runs,
-        Map<String, Verdicts> promises,
+        Map<Subject, Verdicts> promises,
         Map<Subject, Amount> numbers,
         List<Subject> harms,
         @Nullable Unserved outage) {
     /** The measures that the table has if they are above zero, besides those of the question and of harms. */
-    public static final List<Subject> USUAL =
-            List.of(Known.LOST_WRITES, Known.LOST_UPDATES, Known.ABORTS, Known.LEADER_CHANGES);
+    public static final List<Subject> USUAL = List.of(
+            Measures.LOST_WRITES, Measures.LOST_UPDATES, Measures.ABORTS, Measures.LEADER_CHANGES);
 
     /** The numbers of runs that violated a promise, and that left it undecided. */
     public record Verdicts(long violated, long undecided, boolean tested) {
@@ -82,12 +81,12 @@ public record Outcome(
     }
 
     static Outcome of(Setting setting, Judged judged, List<Subject> asked) {
-        Map<String, Verdicts> promises = new LinkedHashMap<>();
+        Map<Subject, Verdicts> promises = new LinkedHashMap<>();
         judged.findings().stream()
                 .filter(finding -> asked.contains(finding.subject())
                         || !ReadsOfRegisters.notJudged(finding.verdict()))
                 .forEach(finding -> promises.put(
-                        finding.checker(),
+                        finding.subject(),
                         new Verdicts(
                                 finding.status() == Status.INVALID ? 1 : 0,
                                 finding.status() == Status.UNKNOWN ? 1 : 0,
@@ -96,19 +95,17 @@ public record Outcome(
         Map<Subject, Amount> numbers = new LinkedHashMap<>();
         Stream.of(asked, USUAL, harms)
                 .flatMap(List::stream)
-                .filter(name -> !name.is(Known.LOST_WRITES)
-                        || asked.contains(name)
-                        || harms.contains(name)
+                .filter(subject -> !subject.is(Measures.LOST_WRITES)
+                        || asked.contains(subject)
+                        || harms.contains(subject)
                         || Harm.lostNothing(judged))
-                .forEach(name -> Findings.measured(judged, name)
-                        .ifPresent(measured -> numbers.put(name, amount(measured, judged))));
+                .forEach(subject -> Findings.measured(judged, subject)
+                        .ifPresent(measured -> numbers.put(subject, amount(measured, judged))));
         return new Outcome(setting, 1, promises, numbers, harms, outage(judged));
     }
 
     private static Amount amount(Judged.Measured measured, Judged judged) {
-        boolean isShare = Measures.named(measured.measure())
-                .filter(measure -> measure.most() == 1)
-                .isPresent();
+        boolean isShare = measured.measure().most() == 1;
         return ShownLatency.of(measured.measure(), judged.dossier())
                 .map(latency -> latency.isRefused()
                         ? Amount.REFUSED
@@ -127,8 +124,8 @@ public record Outcome(
     public static @Nullable Unserved outage(Judged judged) {
         Optional<LongestOutage> reported = LongestOutage.of(judged);
         boolean atLeast = reported.map(LongestOutage::atLeast)
-                .orElseGet(() -> new UnavailableFor().isLowerBound(judged.dossier(), ""));
-        boolean hasOutageMeasure = !Double.isNaN(Findings.number(judged, Known.AVAILABILITY))
+                .orElseGet(() -> Measures.OUTAGE.isLowerBound(judged.dossier(), ""));
+        boolean hasOutageMeasure = !Double.isNaN(Findings.number(judged, Measures.AVAILABILITY))
                 && !LongestOutage.queuesForLocks(judged)
                 && OfferedLoad.showsOutages(judged);
         return !hasOutageMeasure && reported.isEmpty()
@@ -143,15 +140,17 @@ public record Outcome(
 
     /** {@code (reads of c1)} after a space; empty unless the measure is the longest outage, and there was one. */
     public static String whose(Judged judged, Subject measure) {
-        Unserved outage = measure.is(Known.OUTAGE) ? outage(judged) : null;
+        Unserved outage = measure.is(Measures.OUTAGE) ? outage(judged) : null;
         return outage == null ? "" : outage.whose();
     }
 
     /** The harms of this setting. An outage is left out if the other setting had about as long a one. */
     public List<Subject> harmsBeyond(Outcome other) {
-        double limit = Findings.CLEARLY_WORSE * other.number(Known.OUTAGE).value();
-        boolean shared = !equals(other) && number(Known.OUTAGE).value() <= limit;
-        return harms.stream().filter(harm -> !(shared && harm.is(Known.OUTAGE))).toList();
+        double limit = Findings.CLEARLY_WORSE * other.number(Measures.OUTAGE).value();
+        boolean shared = !equals(other) && number(Measures.OUTAGE).value() <= limit;
+        return harms.stream()
+                .filter(harm -> !(shared && harm.is(Measures.OUTAGE)))
+                .toList();
     }
 
     /** {@code in 3 of 5} and the unit, after a space; empty for none, and for a single run. */
@@ -164,7 +163,7 @@ public record Outcome(
     /** The value of a measure. For the outage this is the longest one, unless several runs have a mean for it. */
     public Amount number(Subject measure) {
         Amount number = numbers.getOrDefault(measure, Amount.NONE);
-        return measure.is(Known.OUTAGE) && outage != null && !isMean(measure)
+        return measure.is(Measures.OUTAGE) && outage != null && !isMean(measure)
                 ? outage.length
                 : number;
     }
@@ -174,15 +173,15 @@ public record Outcome(
                 && !Double.isNaN(numbers.getOrDefault(measure, Amount.NONE).low());
     }
 
-    public List<String> promises(Predicate<Verdicts> wanted) {
+    public List<Subject> promises(Predicate<Verdicts> wanted) {
         return promises.keySet().stream()
-                .filter(name -> wanted.test(Objects.requireNonNull(promises.get(name))))
+                .filter(subject -> wanted.test(Objects.requireNonNull(promises.get(subject))))
                 .toList();
     }
 
     /** Whether this outcome has the error that the subject names; unknown for a cost. */
     public Status status(Subject subject) {
-        Verdicts verdicts = promises.get(subject.key());
+        Verdicts verdicts = promises.get(subject);
         if (verdicts != null || !subject.countsErrors() || !number(subject).exists()) {
             return verdicts == null ? Status.UNKNOWN : verdicts.status();
         }
@@ -191,17 +190,16 @@ public record Outcome(
 
     /** A score on a subject, where lower is better. An unknown or inexact result scores badly. */
     public double cost(Subject subject) {
-        Verdicts verdicts = promises.get(subject.key());
+        Verdicts verdicts = promises.get(subject);
         Amount number = number(subject);
-        if (subject.is(Known.OUTCOME, Known.PROMISES)) {
+        if (subject.is(Overall.OUTCOME, Overall.PROMISES)) {
             return harms.size();
         } else if (verdicts != null) {
             return verdicts.kept() ? 0 : 1 + verdicts.violated;
         } else if (!number.isExact()) {
             return Double.MAX_VALUE;
         }
-        boolean moreIsBetter =
-                Measures.named(subject.key()).filter(Measure::moreIsBetter).isPresent();
+        boolean moreIsBetter = subject instanceof Measure measure && measure.moreIsBetter();
         return moreIsBetter ? -number.value() : Math.abs(number.value());
     }
 }

@@ -1,14 +1,14 @@
 package dev.anachron.comparison;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.comparison.Row.Requests;
 import dev.anachron.comparison.Row.Setting;
 import dev.anachron.comparison.RunCounts.InPhase;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
@@ -52,10 +52,10 @@ public final class PooledRuns {
     public Optional<Amount> number(Subject measure) {
         Optional<Sums> sums =
                 Optional.ofNullable(wholeRuns.get(SelectedMeasure.clientsOf(measure.key())));
-        if (measure.whole().is(Known.STALE_SHARE)) {
+        if (measure.whole().is(Measures.STALE_SHARE)) {
             return sums.map(all -> Amount.of(100.0 * all.staleness.count() / all.judgedReads, "%"));
         }
-        return OperationLatency.named(measure.key())
+        return OperationLatency.of(measure)
                 .filter(OperationLatency::countsAllSent)
                 .flatMap(latency -> sums.map(all -> (latency.reads() ? all.reads : all.writes)
                         .at(Objects.requireNonNull(latency.percentile()).perMille() / 10.0)));

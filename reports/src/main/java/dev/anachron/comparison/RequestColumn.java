@@ -1,11 +1,11 @@
 package dev.anachron.comparison;
 
+import dev.anachron.check.Measures;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.report.Findings;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
+import dev.anachron.subject.Subject;
 
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -92,10 +92,10 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
         Percentile percentile = statistic == Statistic.MEDIAN ? Percentile.P50 : Percentile.P99;
         return switch (statistic) {
             case ANSWERED -> false;
-            case STALE -> measure.whole().is(Known.STALE_READS, Known.STALE_SHARE);
-            case STALENESS -> measure.whole().is(Known.STALENESS_MAX);
+            case STALE -> measure.whole().is(Measures.STALE_READS, Measures.STALE_SHARE);
+            case STALENESS -> measure.whole().is(Measures.STALENESS_MAX);
             case MEDIAN, P99 ->
-                OperationLatency.named(measure.key())
+                OperationLatency.of(measure)
                         .filter(latency ->
                                 latency.countsAllSent() && percentile.equals(latency.percentile()))
                         .filter(latency -> kind

@@ -1,17 +1,21 @@
 package dev.anachron.comparison;
 
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.FreshAfter;
+import dev.anachron.check.measure.FreshReads;
 import dev.anachron.comparison.Outcome.Verdicts;
 import dev.anachron.comparison.Row.Setting;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.contrast.ComparedSubject;
 import dev.anachron.report.harm.BrokenPromises;
 import dev.anachron.report.harm.Harm;
 import dev.anachron.report.measure.OfferedLoad;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Subject.Overall;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,30 +41,28 @@ public record ResultTables(
             ResultTables::ofAllVariants;
 
     /** The measures to show for a probe (many repeated trials). It keeps only its first few requests, so it has no table of them. */
-    private static final List<Subject> PROBE_MEASURES = Stream.of(
-                    "stale-reads",
-                    "latency.read.p50",
-                    "latency.write.p50",
-                    "fresh-at.0ms",
-                    "fresh-after.p999")
-            .map(Subject::named)
-            .toList();
+    private static final List<Subject> PROBE_MEASURES = List.of(
+            Measures.STALE_READS,
+            Measures.READ_P50,
+            Measures.WRITE_P50,
+            new FreshReads(0),
+            FreshAfter.P999);
 
     /** The promises that most readers know, the strongest first. */
-    private static final List<String> WELL_KNOWN = List.of(
-            "mutual-exclusion",
-            "linearizable",
-            "sequential",
-            "causal",
-            "read-your-writes",
-            "monotonic-reads",
-            "strict-serializable",
-            "serializable",
-            "snapshot-isolation",
-            "read-committed",
-            "agreement",
-            "convergence",
-            "durability");
+    private static final List<Subject> WELL_KNOWN = List.of(
+            Promise.MUTUAL_EXCLUSION,
+            Promise.LINEARIZABLE,
+            Promise.SEQUENTIAL,
+            Promise.CAUSAL,
+            Promise.READ_YOUR_WRITES,
+            Promise.MONOTONIC_READS,
+            Promise.STRICT_SERIALIZABLE,
+            Promise.SERIALIZABLE,
+            Promise.SNAPSHOT_ISOLATION,
+            Promise.READ_COMMITTED,
+            Promise.AGREEMENT,
+            Promise.CONVERGENCE,
+            Promise.DURABILITY);
 
     /** The tables of a report, which are computed once, when they are first needed. */
     public static ResultTables of(Report report) {
@@ -85,7 +87,7 @@ public record ResultTables(
                         .mapToObj(i -> Outcome.of(setting(variants, i), variants.get(i), asked))
                         .toList(),
                 asked,
-                !report.summary().subject().is(Known.OUTCOME));
+                !report.summary().subject().is(Overall.OUTCOME));
     }
 
     /** The table of requests; for short scripts, which have none, their steps in that form. */
@@ -120,10 +122,9 @@ public record ResultTables(
                         report.variants().stream()
                                 .map(variant ->
                                         ComparedSubject.shown(report, variant).subject()),
-                        Stream.<Subject>of(Known.AVAILABILITY)
-                                .filter(name -> report.variants().stream()
-                                        .anyMatch(
-                                                variant -> variant.variant().expects(name.key()))),
+                        Stream.<Subject>of(Measures.AVAILABILITY)
+                                .filter(subject -> report.variants().stream()
+                                        .anyMatch(variant -> variant.variant().expects(subject))),
                         PROBE_MEASURES.stream()
                                 .filter(_ -> report.main().dossier().isExcerpt()))
                 .flatMap(some -> some)
@@ -149,9 +150,9 @@ public record ResultTables(
      * undecided one, or else one that held. An undecided durability is always shown, since a write
      * may be lost.
      */
-    public List<String> promises() {
-        List<String> named = Stream.of(
-                        asked.stream().map(Subject::key),
+    public List<Subject> promises() {
+        List<Subject> named = Stream.of(
+                        asked.stream(),
                         outcomes.stream()
                                 .flatMap(
                                         outcome -> BrokenPromises.named(
@@ -167,8 +168,8 @@ public record ResultTables(
                         doubtedDurability())
                 .flatMap(some -> some)
                 .distinct()
-                .filter(name ->
-                        outcomes.stream().anyMatch(outcome -> outcome.promises().containsKey(name)))
+                .filter(subject -> outcomes.stream()
+                        .anyMatch(outcome -> outcome.promises().containsKey(subject)))
                 .toList();
         return named.isEmpty()
                 ? mostKnown(outcomes.stream()
@@ -179,15 +180,15 @@ public record ResultTables(
                 : named;
     }
 
-    /** The name of durability if some run left it undecided. */
-    public Stream<String> doubtedDurability() {
+    /** Durability, if some run left it undecided. */
+    public Stream<Subject> doubtedDurability() {
         return outcomes.stream()
                 .flatMap(outcome -> outcome.promises(counts -> counts.undecided() > 0).stream())
-                .filter(Known.DURABILITY.key()::equals)
+                .filter(Promise.DURABILITY::equals)
                 .limit(1);
     }
 
-    private static Stream<String> mostKnown(List<String> promises) {
+    private static Stream<Subject> mostKnown(List<Subject> promises) {
         return Stream.concat(WELL_KNOWN.stream().filter(promises::contains), promises.stream())
                 .limit(1);
     }

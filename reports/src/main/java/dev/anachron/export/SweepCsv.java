@@ -5,6 +5,7 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.result.Content;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Factor;
 import dev.anachron.sweep.RunLine;
@@ -82,11 +83,13 @@ public final class SweepCsv {
 
     /** A model that follows from a kept one has a column even if no run tested it. */
     private static Stream<String> promises(Tally tally) {
-        Stream<String> implied = tally.held().stream()
+        Stream<Subject> implied = tally.held().stream()
                 .filter(Lattice::has)
                 .flatMap(promise -> Lattice.implied(promise).stream());
         return Stream.concat(
-                tally.violated().keySet().stream(), Stream.concat(tally.held().stream(), implied));
+                        tally.violated().keySet().stream(),
+                        Stream.concat(tally.held().stream(), implied))
+                .map(Subject::key);
     }
 
     private static List<String> names(Summary summary, Function<Tally, Stream<String>> ofCell) {

@@ -1,5 +1,8 @@
 package dev.anachron.page;
 
+import dev.anachron.check.Measures;
+import dev.anachron.subject.Promise;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,8 +27,8 @@ public final class Glossary {
             term(
                     "A store is linearizable if every operation seems to happen at one instant between"
                             + " its call and its answer, as if there were a single copy.",
-                    "linearizable",
-                    "linearizability"),
+                    Promise.LINEARIZABLE.key(),
+                    Promise.LINEARIZABLE.noun()),
             term("A term is the time of one leader in Raft; terms are numbered.", "term", "terms"),
             term("An epoch is the time of one leader; epochs are numbered.", "epoch", "epochs"),
             term("A ballot is a numbered attempt to have a value chosen.", "ballot", "ballots"),
@@ -58,7 +61,7 @@ public final class Glossary {
                     "stale"),
             term(
                     "Availability is the share of the time in which clients get answers.",
-                    "availability"),
+                    Measures.AVAILABILITY.noun()),
             term(
                     "A fencing token is a number that grows with each holder of a lock, so that storage"
                             + " can refuse a late one.",

@@ -141,7 +141,7 @@ public final class HighlightSelector {
                 .map(finding -> new Moment(
                         new Proof(judged, finding).brokenNanos(),
                         "violation",
-                        finding.checker() + ": "
+                        finding.subject().key() + ": "
                                 + Texts.closed(finding.verdict().reason())))
                 .sorted(Comparator.comparingLong(Moment::atNanos))
                 .toList();

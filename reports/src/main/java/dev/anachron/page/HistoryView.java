@@ -5,11 +5,11 @@ import dev.anachron.answer.RunTable;
 import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.check.SerialOrder;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.txn.IsolationChecker;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.engine.Run;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -71,7 +71,7 @@ public final class HistoryView {
                 List.of(),
                 new PublishedView("", List.of(), List.of()),
                 List.of(section()),
-                Subject.NONE,
+                SubjectView.NONE,
                 reply,
                 new PicturedVariant(ANCHOR),
                 RunTable.NONE,
@@ -124,7 +124,7 @@ public final class HistoryView {
                         : "")
                 + Texts.outcomes(judged.history(), operationNoun()) + ".");
         sentences.add(answer.staleReads());
-        SortedMap<NodeId, Long> stale = Findings.number(judged, "stale-reads") > 0
+        SortedMap<NodeId, Long> stale = Findings.number(judged, Measures.STALE_READS) > 0
                 ? byNode(SimilarViolations.staleReads(judged.dossier()))
                 : new TreeMap<>();
         byNode(all.stream().filter(Operation::ok)).entrySet().stream()
@@ -160,7 +160,7 @@ public final class HistoryView {
                 ? answer.order().map(this::proof).orElse(VariantView.Why.NONE)
                 : new VariantView.Why(
                         "The proof",
-                        PromiseNouns.of(finding.checker()) + ": " + finding.promise(),
+                        finding.subject().noun() + ": " + finding.definition(),
                         evidence.stream().map(this::step).toList());
     }
 
@@ -168,7 +168,7 @@ public final class HistoryView {
         List<Operation> all = order.operations();
         return new VariantView.Why(
                 "The proof",
-                PromiseNouns.of(order.model()) + ": " + order.meaning(),
+                order.model().noun() + ": " + order.meaning(),
                 IntStream.range(0, all.size())
                         .mapToObj(i -> step(i + 1, all.get(i)))
                         .toList());

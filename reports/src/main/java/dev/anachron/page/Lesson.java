@@ -5,7 +5,6 @@ import dev.anachron.base.CommandWords;
 import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.explain.Claim;
 import dev.anachron.history.Operation;
 import dev.anachron.observation.FaultReport;
@@ -14,13 +13,14 @@ import dev.anachron.page.VariantView.Why;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
 import dev.anachron.report.script.Effects;
 import dev.anachron.report.story.Stories;
 import dev.anachron.report.text.Texts;
 import dev.anachron.report.violation.Focus;
 import dev.anachron.report.violation.Proof;
 import dev.anachron.scenario.Told;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Trait;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -161,7 +161,7 @@ public record Lesson(List<Question> questions) {
                 return withoutStory(judged)
                         .or(() -> Optional.of(aboutViolation(judged, focus, why)));
             }
-            boolean ofWait = Waits.isAbout(focus.finding().checker());
+            boolean ofWait = focus.finding().subject().has(Trait.OF_WAITS);
             return Optional.of(
                     ofWait && wrong != null && wrong.ok() && wrong.isRead()
                             ? aboutOperation(
@@ -227,7 +227,7 @@ public record Lesson(List<Question> questions) {
                     NO,
                     reason);
         }
-        boolean lost = finding.subject().is(Known.DURABILITY) && wrong.ok();
+        boolean lost = finding.subject().is(Promise.DURABILITY) && wrong.ok();
         if (lost) {
             String last = why.steps().isEmpty() ? reason : why.steps().getLast().text();
             long stop = wrong.returnedNanos();
@@ -293,6 +293,6 @@ public record Lesson(List<Question> questions) {
 
     /** {@code At most one node becomes leader in a term. Does this hold to the end?}. */
     private static String promise(Finding finding) {
-        return Texts.closed(finding.promise()) + " Does this hold to the end?";
+        return Texts.closed(finding.definition()) + " Does this hold to the end?";
     }
 }

@@ -1,12 +1,14 @@
 package dev.anachron.page;
 
 import dev.anachron.base.Lists;
+import dev.anachron.check.measure.FreshAfter;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.text.Texts;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
+import dev.anachron.subject.Subject;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -43,19 +45,19 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
             List<VariantRow.Expected> demanded) {}
 
     static PublishedView of(Report report) {
-        List<String> measures = measures(report);
-        String family = family(measures);
+        List<Subject> measures = measures(report);
+        String family = family(Subject.keys(measures));
         return new PublishedView(
                 family,
-                Lists.map(measures, name -> name.substring(family.length())),
+                Lists.map(measures, measure -> measure.key().substring(family.length())),
                 measures.isEmpty()
                         ? List.of()
                         : Lists.map(report.variants(), judged -> row(report, judged, measures)));
     }
 
     /** The measures with published numbers, and then the other measures that have expectations. */
-    private static List<String> measures(Report report) {
-        List<String> measures = report.variants().stream()
+    private static List<Subject> measures(Report report) {
+        List<Subject> measures = report.variants().stream()
                 .flatMap(judged -> judged.variant().published().stream())
                 .map(Published::measure)
                 .distinct()
@@ -74,13 +76,11 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
         return measures;
     }
 
-    private static int placeOf(String subject, List<String> measures) {
-        for (int i = 0; i < measures.size(); i++) {
-            if (measures.get(i).startsWith(subject)) {
-                return i;
-            }
-        }
-        return measures.size();
+    /** An exact time comes before its published estimate. Any other measure comes last. */
+    private static int placeOf(Subject subject, List<Subject> measures) {
+        boolean hasEstimate =
+                subject.is(FreshAfter.P999) && measures.contains(FreshAfter.P999_SWEPT);
+        return hasEstimate ? measures.indexOf(FreshAfter.P999_SWEPT) : measures.size();
     }
 
     private static String family(List<String> measures) {
@@ -92,7 +92,7 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
         return measures.stream().allMatch(name -> name.startsWith(family)) ? family : "";
     }
 
-    private static Row row(Report report, Judged judged, List<String> measures) {
+    private static Row row(Report report, Judged judged, List<Subject> measures) {
         return new Row(
                 "variant-" + (report.variants().indexOf(judged) + 1),
                 judged.name(),
@@ -104,10 +104,10 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
                         .collect(Collectors.joining("; ")));
     }
 
-    private static Cell cell(Judged judged, String name) {
-        Measured measured = judged.measured(name);
+    private static Cell cell(Judged judged, Subject measure) {
+        Measured measured = judged.measured(measure);
         Optional<Published> published = Lists.first(
-                judged.variant().published(), number -> number.measure().equals(name));
+                judged.variant().published(), number -> number.measure().equals(measure));
         return new Cell(
                 Texts.quantity(measured.value(), measured.unit()),
                 published
@@ -116,6 +116,6 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
                 published
                         .map(number -> Texts.difference(measured.value(), number.value()))
                         .orElse(""),
-                VariantRow.expected(judged, name));
+                VariantRow.expected(judged, measure));
     }
 }

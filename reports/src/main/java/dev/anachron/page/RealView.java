@@ -137,13 +137,13 @@ public final class RealView {
     private static boolean isMain(RealComparison.Promise promise, Variant variant) {
         return promise.disagrees()
                 || variant.runs().getFirst().report().deciding().stream()
-                        .anyMatch(finding -> finding.checker().equals(promise.name()))
-                || variant.written().expects(promise.name());
+                        .anyMatch(finding -> finding.subject().equals(promise.subject()))
+                || variant.written().expects(promise.subject());
     }
 
     private static Row row(RealComparison.Promise promise) {
         return new Row(
-                promise.name(),
+                promise.subject().key(),
                 "",
                 verdicts(promise.real()),
                 verdicts(promise.simulated()),

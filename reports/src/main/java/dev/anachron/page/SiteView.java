@@ -6,6 +6,7 @@ import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.picture.render.Png;
+import dev.anachron.picture.view.chart.elections.ElectionsChart;
 import dev.anachron.report.Grouping;
 import dev.anachron.report.text.Texts;
 
@@ -213,7 +214,11 @@ public record SiteView(
 
         /** The most informative charts, the best first. */
         private static final List<String> PREFERRED_CHARTS = List.of(
-                "staleness-distribution", "clock-error", "leaders", "elections", "operations");
+                "staleness-distribution",
+                "clock-error",
+                "leaders",
+                ElectionsChart.NAME,
+                "operations");
 
         static Thumbnail of(PageView page) {
             String scene = page.shown().glance().narrow();

@@ -1,6 +1,6 @@
 package dev.anachron.page;
 
-import dev.anachron.check.words.MeasureWords;
+import dev.anachron.check.Measure;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Marks;
 import dev.anachron.picture.model.Box;
@@ -14,12 +14,13 @@ import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.story.StoryPair;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Subject;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.content.SetUpLine;
 import dev.anachron.report.contrast.ComparedSubject;
 import dev.anachron.report.contrast.Rivals;
 import dev.anachron.report.measure.MeasureText;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Trait;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +51,12 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
     private static HalfHeading heading(
             Report report, Judged judged, Judged other, Subject subject) {
         HalfHeading card = HalfHeading.of(report, judged, other);
-        return !subject.isOfWholeRun() || subject.equals(ComparedSubject.of(report))
+        return !(subject instanceof Measure measure)
+                        || !measure.has(Trait.OF_WHOLE_RUN)
+                        || subject.equals(ComparedSubject.of(report))
                 ? card
                 : card.withOutcome(MeasureText.of(judged, subject) + " "
-                        + MeasureWords.of(subject.key()).after(Findings.number(judged, subject))
+                        + measure.words().after(Findings.number(judged, subject))
                         + ".");
     }
 

@@ -7,12 +7,12 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.comparison.PinnedNames;
 import dev.anachron.picture.view.sweep.SweepCharts;
 import dev.anachron.report.search.SearchOutcome;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Paired;
@@ -86,9 +86,9 @@ public record SweepView(
     /** The page for a sweep. */
     public static SweepView of(Summary summary) {
 
-        Set<String> expected = summary.tallies().stream()
+        Set<Subject> expected = summary.tallies().stream()
                 .flatMap(tally -> tally.cell().expectations().stream())
-                .map(expectation -> expectation.written().subject())
+                .map(expectation -> expectation.subject())
                 .collect(Collectors.toSet());
         return new SweepView(
                 summary,
@@ -173,18 +173,19 @@ public record SweepView(
         return Badge.of(summary.outcome());
     }
 
-    private static List<Promise> promises(List<Tally> tallies, Set<String> expected) {
-        Set<String> names = new TreeSet<>();
-        tallies.forEach(tally -> names.addAll(tally.violated().keySet()));
+    private static List<Promise> promises(List<Tally> tallies, Set<Subject> expected) {
+        Set<Subject> violated = new TreeSet<>(Subject.BY_KEY);
+        tallies.forEach(tally -> violated.addAll(tally.violated().keySet()));
         // The subject of the scenario comes first.
-        return names.stream()
-                .sorted(Comparator.comparing(name -> !expected.contains(name)))
-                .map(name -> new Promise(
-                        name, tallies.stream().map(tally -> row(tally, name)).toList()))
+        return violated.stream()
+                .sorted(Comparator.comparing(promise -> !expected.contains(promise)))
+                .map(promise -> new Promise(
+                        promise.key(),
+                        tallies.stream().map(tally -> row(tally, promise)).toList()))
                 .toList();
     }
 
-    private static Row row(Tally tally, String promise) {
+    private static Row row(Tally tally, Subject promise) {
         Share share = tally.violated(promise);
         return new Row(
                 tally.cell().title(),
@@ -196,7 +197,7 @@ public record SweepView(
     }
 
     /** The number of runs that broke a promise, with the share and its interval. */
-    private static String frequency(Tally tally, String promise) {
+    private static String frequency(Tally tally, Subject promise) {
         Share share = tally.violated(promise);
         if (share.of() == 0) {
             return "no run";
@@ -236,7 +237,7 @@ public record SweepView(
         String other = curve.name(paired.other());
         String base = curve.name(paired.base());
         paired.promises()
-                .forEach((promise, split) -> promises.add(PromiseNouns.of(promise)
+                .forEach((promise, split) -> promises.add(promise.noun()
                         + ": violated by " + other + " alone with " + split.otherAlone()
                         + " seeds, by " + base + " alone with " + split.baseAlone()));
         List<Differs> rows = new ArrayList<>();

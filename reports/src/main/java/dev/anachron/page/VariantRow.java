@@ -1,13 +1,14 @@
 package dev.anachron.page;
 
 import dev.anachron.answer.VariantHeadline;
+import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.text.Texts;
 import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.scenario.Expectation.Written;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 
@@ -34,7 +35,7 @@ public record VariantRow(
 
         /** The line in words: {@code aborted attempts: at least 1}. */
         public String words() {
-            return Subject.named(written.subject()).words() + ": " + written.demandInWords();
+            return SubjectNames.parse(written.subject()).label() + ": " + written.demandInWords();
         }
 
         /** The demand without its subject. */
@@ -65,11 +66,11 @@ public record VariantRow(
                 new Vacuity(judged).reasons(),
                 judged.expectations().stream().map(met -> expected(judged, met)).toList(),
                 mark,
-                !Double.isNaN(Findings.number(judged, Known.ABORTS)));
+                !Double.isNaN(Findings.number(judged, Measures.ABORTS)));
     }
 
     /** The expectations about one checker or measure. */
-    static List<Expected> expected(Judged judged, String subject) {
+    static List<Expected> expected(Judged judged, Subject subject) {
         return judged.expectations().stream()
                 .filter(met -> met.expectation().subject().equals(subject))
                 .map(met -> expected(judged, met))

@@ -6,6 +6,7 @@ import dev.anachron.answer.VariantHeadline;
 import dev.anachron.answer.WhyItHeld;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.engine.Run;
@@ -246,8 +247,8 @@ public record VariantView(
         static List<VerdictView> of(Judged judged) {
             return judged.findings().stream()
                     .map(finding -> new VerdictView(
-                            finding.checker(),
-                            finding.promise(),
+                            finding.subject().key(),
+                            finding.definition(),
                             Badge.of(finding.verdict()),
                             Texts.closed(finding.verdict().reason())))
                     .toList();
@@ -258,7 +259,7 @@ public record VariantView(
     public record MeasureView(String name, String summary, String value) {
         static MeasureView of(Judged.Measured measured) {
             return new MeasureView(
-                    measured.measure(),
+                    measured.measure().key(),
                     measured.summary(),
                     measured.result().marked(Texts.quantity(measured.value(), measured.unit())));
         }
@@ -364,7 +365,7 @@ public record VariantView(
             story.add("Shard " + placement + ".");
         }
         if (transactions
-                ? Findings.number(judged, "stale-reads") > 0
+                ? Findings.number(judged, Measures.STALE_READS) > 0
                 : Staleness.isKnown(judged.dossier())) {
             story.add(ResultSentences.staleReads(judged) + ".");
         }

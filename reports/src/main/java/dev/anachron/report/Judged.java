@@ -2,8 +2,9 @@ package dev.anachron.report;
 
 import dev.anachron.base.Command;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
-import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.words.MeasureSentences;
@@ -18,8 +19,11 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Trace;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,13 +83,20 @@ public record Judged(
     /**
      * The verdict of a checker.
      *
-     * @param checker the checker's name
-     * @param promise the promise, as a sentence
+     * @param subject the promise, or the measure whose limit was exceeded
+     * @param definition the promise, as a sentence
      * @param verdict the verdict
      */
-    public record Finding(String checker, String promise, Verdict verdict) {
-        public Subject subject() {
-            return Subject.named(checker);
+    public record Finding(Subject subject, String definition, Verdict verdict) {
+        /** The verdicts of the findings that are about promises, in their order. */
+        public static Map<Promise, Verdict> byPromise(List<Finding> findings) {
+            Map<Promise, Verdict> verdicts = new LinkedHashMap<>();
+            for (Finding finding : findings) {
+                if (finding.subject instanceof Promise promise) {
+                    verdicts.put(promise, finding.verdict);
+                }
+            }
+            return verdicts;
         }
 
         /** A promise that was not judged counts as undecided. */
@@ -97,19 +108,18 @@ public record Judged(
     /**
      * The result of a measure.
      *
-     * @param measure the measure's name
-     * @param summary what the measure means
-     * @param unit the measure's unit; empty for none
+     * @param summary what the measure means for this run
      * @param result the number with its marks
      */
-    public record Measured(String measure, String summary, String unit, Measurement result) {
+    public record Measured(Measure measure, String summary, Measurement result) {
         /** An exact number, or NaN. */
-        public Measured(String measure, String summary, String unit, double value) {
-            this(measure, summary, unit, Measurement.exactly(value));
+        public Measured(Measure measure, double value) {
+            this(measure, measure.summary(), Measurement.exactly(value));
         }
 
-        public Subject subject() {
-            return Subject.named(measure);
+        /** The measure's unit; empty for none. */
+        public String unit() {
+            return measure.unit();
         }
 
         /** The bare number, or NaN. */
@@ -119,22 +129,22 @@ public record Judged(
 
         /** The value with few digits, its unit and its mark: {@code at least 2.0 s}. */
         public String text() {
-            return MeasureSentences.amount(measure, result, unit);
+            return MeasureSentences.amount(measure, result);
         }
 
         /** The failures that the number leaves out, if they are many. */
         public Optional<String> failuresLeftOut() {
-            return Measures.named(measure).flatMap(named -> named.failuresLeftOut(result));
+            return measure.failuresLeftOut(result);
         }
 
         /** Copies this measure with the marked result of another run. */
         public Measured with(Measurement measured) {
-            return new Measured(measure, summary, unit, measured);
+            return new Measured(measure, summary, measured);
         }
 
         /** Copies this measure with the result of another run. */
         public Measured with(double measured) {
-            return new Measured(measure, summary, unit, measured);
+            return with(Measurement.exactly(measured));
         }
     }
 
@@ -167,13 +177,13 @@ public record Judged(
      *
      * @param blame the faults that the main violation needs; null if this was not examined
      * @param odds the probability of the violation, moment by moment
-     * @param needs for each broken promise, by the name of its checker, its verdict in runs without some faults
+     * @param needs for each broken promise, its verdict in runs without some faults
      * @param comparison what the other variants show about faults that had no effect here
      */
     public record OtherRuns(
             @Nullable Blame blame,
             Odds odds,
-            Map<String, Causes> needs,
+            Map<Subject, Causes> needs,
             FaultComparison comparison) {
         static final OtherRuns NONE =
                 new OtherRuns(null, Odds.UNKNOWN, Map.of(), FaultComparison.NONE);
@@ -248,11 +258,11 @@ public record Judged(
         return run.simulatedNanos();
     }
 
-    /** The names of the violated promises, in the order of the catalogue. */
-    public List<String> brokenPromises() {
+    /** The violated promises, in the order of the catalogue. */
+    public List<Subject> brokenPromises() {
         return findings.stream()
                 .filter(finding -> finding.verdict().status() == Verdict.Status.INVALID)
-                .map(Finding::checker)
+                .map(Finding::subject)
                 .toList();
     }
 
@@ -262,7 +272,7 @@ public record Judged(
 
     /** The subject that the author of the variant names; its key is empty if there is none. */
     public Subject asked() {
-        return Subject.named(setup().measuring().about());
+        return setup().measuring().about();
     }
 
     public List<Operation> operations() {
@@ -274,7 +284,7 @@ public record Judged(
     }
 
     /** This result with the runs without some faults. */
-    public Judged with(Map<String, Causes> found) {
+    public Judged with(Map<Subject, Causes> found) {
         return with(new OtherRuns(blame(), odds(), found, others.comparison));
     }
 
@@ -282,7 +292,7 @@ public record Judged(
     public boolean isUnmet(Finding finding) {
         return expectations.stream()
                 .anyMatch(met ->
-                        met.refuted() && Subject.of(met.expectation()).equals(finding.subject()));
+                        met.refuted() && met.expectation().subject().equals(finding.subject()));
     }
 
     public boolean hasTransactions() {
@@ -292,7 +302,7 @@ public record Judged(
 
     /** The runs without some faults, if any were made. */
     public Causes causes(Finding finding) {
-        return others.needs.getOrDefault(finding.checker(), Causes.UNKNOWN);
+        return others.needs.getOrDefault(finding.subject(), Causes.UNKNOWN);
     }
 
     public boolean refuted() {
@@ -307,14 +317,12 @@ public record Judged(
     public boolean expectsBroken(Subject promise) {
         return variant.expectations().stream()
                 .anyMatch(e -> e.demand() instanceof Expectation.Violated
-                        && Subject.of(e).equals(promise));
+                        && e.subject().equals(promise));
     }
 
-    /** Every verdict by the name of its checker, in alphabetical order. */
-    public SortedMap<String, Verdict> verdicts() {
-        SortedMap<String, Verdict> verdicts = new TreeMap<>();
-        findings.forEach(finding -> verdicts.put(finding.checker(), finding.verdict()));
-        return verdicts;
+    /** Every verdict, in the alphabetical order of the promises. */
+    public SortedMap<Promise, Verdict> verdicts() {
+        return new TreeMap<>(Finding.byPromise(findings));
     }
 
     /** Whether the nodes note roles, so that one of them may lead. */
@@ -323,24 +331,32 @@ public record Judged(
     }
 
     /** The verdict of a checker in the catalogue. */
-    public Verdict verdict(String checker) {
+    public Verdict verdict(String promise) {
+        return verdict(SubjectNames.parse(promise));
+    }
+
+    public Verdict verdict(Subject promise) {
         return findings.stream()
-                .filter(finding -> finding.checker().equals(checker))
+                .filter(finding -> finding.subject().equals(promise))
                 .findFirst()
                 .map(Finding::verdict)
-                .orElseThrow(() -> new IllegalArgumentException("no verdict on " + checker));
+                .orElseThrow(() -> new IllegalArgumentException("no verdict on " + promise.key()));
     }
 
     /** The value of a measure in the catalogue. */
     public double measure(String measure) {
+        return measure(SubjectNames.parse(measure));
+    }
+
+    public double measure(Subject measure) {
         return measured(measure).value();
     }
 
     /** The result of a measure in the catalogue. */
-    public Measured measured(String measure) {
+    public Measured measured(Subject measure) {
         return measures.stream()
                 .filter(measured -> measured.measure().equals(measure))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no measure " + measure));
+                .orElseThrow(() -> new IllegalArgumentException("no measure " + measure.key()));
     }
 }

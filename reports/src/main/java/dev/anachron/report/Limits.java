@@ -2,7 +2,6 @@ package dev.anachron.report;
 
 import dev.anachron.check.Limit;
 import dev.anachron.check.Measure;
-import dev.anachron.check.Measures;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Compares;
@@ -22,15 +21,13 @@ public final class Limits {
      * that the opposite promise should break.
      */
     public static Optional<Limit> of(Expectation expectation) {
-        String subject = expectation.subject();
-
-        Measure measure = Measures.named(subject).orElse(null);
-        if (measure == null || !expectation.demand().aboutNumber()) {
+        if (!(expectation.subject() instanceof Measure measure)
+                || !expectation.demand().aboutNumber()) {
             return Optional.empty();
         }
         String bound = expectation.written().bound();
         if (expectation.demand() instanceof Near near) {
-            return Optional.of(new Limit(measure, subject + " " + bound, near::holds));
+            return Optional.of(new Limit(measure, measure.key() + " " + bound, near::holds));
         }
         Compares demand = (Compares) expectation.demand();
         Relation relation = demand.relation();
@@ -38,8 +35,8 @@ public final class Limits {
             return Optional.empty(); // the expectation only asks to show the number
         }
         boolean negated = asksForTheWorse(relation, measure);
-        String promise =
-                subject + " " + (negated ? opposite(relation) : relation).sign() + " " + bound;
+        String promise = measure.key() + " " + (negated ? opposite(relation) : relation).sign()
+                + " " + bound;
         return Optional.of(new Limit(
                 measure, promise, number -> relation.holds(number, demand.bound()) != negated));
     }
@@ -54,15 +51,15 @@ public final class Limits {
      * Empty if the expectation sets no such bound.
      */
     public static Optional<String> exceeded(Expectation expectation) {
-        if (!(expectation.demand() instanceof Compares demand)) {
+        if (!(expectation.demand() instanceof Compares demand
+                && expectation.subject() instanceof Measure measure)) {
             return Optional.empty();
         }
         boolean none = demand.relation() == Relation.EQUAL && demand.bound() == 0;
         Relation relation = none ? Relation.AT_MOST : demand.relation();
-        return Measures.named(expectation.subject())
-                .filter(measure ->
-                        relation != Relation.EQUAL && !asksForTheWorse(relation, measure))
-                .map(measure ->
+        return relation == Relation.EQUAL || asksForTheWorse(relation, measure)
+                ? Optional.empty()
+                : Optional.of(
                         opposite(relation).sign() + " " + expectation.written().bound());
     }
 
@@ -95,11 +92,13 @@ public final class Limits {
 
     /** The finding of a limit that the run exceeds. */
     public static Optional<Finding> broken(Judged judged, Limit limit) {
-        String name = limit.measure().name();
-        return Findings.measured(judged, name)
+
+        return Findings.measured(judged, limit.measure())
                 .filter(measured -> !Double.isNaN(measured.value()))
                 .filter(measured -> !measured.result().meets(limit.kept()))
                 .map(measured -> new Finding(
-                        name, limit.text(), limit.judge(measured.value(), judged.dossier())));
+                        limit.measure(),
+                        limit.text(),
+                        limit.judge(measured.value(), judged.dossier())));
     }
 }

@@ -7,6 +7,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
 import dev.anachron.scenario.Expectation;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.Storm;
 
 import java.util.LinkedHashMap;
@@ -19,12 +20,12 @@ public final class NoStorms extends AbstractChecker {
     public static final Checker CHECKER = new NoStorms();
 
     /** What a scenario expects unless it names this promise. */
-    public static final Expectation EXPECTED =
-            new Expectation(Storm.PROMISE, new Expectation.Holds(), Storm.PROMISE + ": holds");
+    public static final Expectation EXPECTED = new Expectation(
+            Promise.NO_STORMS, new Expectation.Holds(), Promise.NO_STORMS.key() + ": holds");
 
     private NoStorms() {
         super(
-                Storm.PROMISE,
+                Promise.NO_STORMS,
                 "Nodes do not keep themselves busy with a storm of messages or timers.");
     }
 
@@ -34,14 +35,14 @@ public final class NoStorms extends AbstractChecker {
     }
 
     /** The verdicts, with each "holds" changed to "undecided" if a storm stopped the run, since the rest of the run might have broken the promise. */
-    public static Map<String, Verdict> qualified(Map<String, Verdict> verdicts, Dossier run) {
+    public static Map<Promise, Verdict> qualified(Map<Promise, Verdict> verdicts, Dossier run) {
         Storm storm = run.trace().aftermath().storm();
         if (storm == null || !storm.stoppedRun()) {
             return verdicts;
         }
-        Map<String, Verdict> qualifiedVerdicts = new LinkedHashMap<>();
-        verdicts.forEach((name, verdict) -> qualifiedVerdicts.put(
-                name,
+        Map<Promise, Verdict> qualifiedVerdicts = new LinkedHashMap<>();
+        verdicts.forEach((promise, verdict) -> qualifiedVerdicts.put(
+                promise,
                 verdict.status() == Verdict.Status.VALID
                         ? Verdict.unknown("A storm stopped the run before its end.")
                         : verdict));

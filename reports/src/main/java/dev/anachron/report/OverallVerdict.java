@@ -1,6 +1,7 @@
 package dev.anachron.report;
 
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 
@@ -21,8 +22,8 @@ public record OverallVerdict(Status status, List<Judged.Finding> findings) {
                 worst, all.stream().filter(finding -> finding.status() == worst).toList());
     }
 
-    public List<String> names() {
-        return findings.stream().map(Judged.Finding::checker).toList();
+    public List<Subject> subjects() {
+        return findings.stream().map(Judged.Finding::subject).toList();
     }
 
     public boolean tested() {

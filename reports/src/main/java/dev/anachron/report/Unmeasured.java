@@ -8,7 +8,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
-import dev.anachron.check.Measures;
 import dev.anachron.check.measure.Availability;
 import dev.anachron.check.measure.HiddenOutages;
 import dev.anachron.check.measure.Requesters;
@@ -16,6 +15,7 @@ import dev.anachron.check.measure.TailSamples;
 import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Expectation;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 import java.util.Optional;
@@ -31,18 +31,18 @@ public sealed interface Unmeasured {
     String reason();
 
     /** The run has nothing that the measure is about. */
-    record Absent(String measure) implements Unmeasured {
+    record Absent(Subject measure) implements Unmeasured {
         @Override
         public String reason() {
-            return "there is nothing to measure for " + measure;
+            return "there is nothing to measure for " + measure.key();
         }
     }
 
     /** A percentile has too few samples. */
-    record FewSamples(String measure, TailSamples samples) implements Unmeasured {
+    record FewSamples(Subject measure, TailSamples samples) implements Unmeasured {
         @Override
         public String reason() {
-            return measure + " needs " + Counts.grouped(samples.needed(), samples.noun())
+            return measure.key() + " needs " + Counts.grouped(samples.needed(), samples.noun())
                     + ", but the run has only " + Digits.grouped(samples.count());
         }
     }
@@ -71,8 +71,7 @@ public sealed interface Unmeasured {
                     ? Optional.empty()
                     : Optional.of(new Absent(expectation.subject()));
         }
-        Measure measure = Measures.named(expectation.subject()).orElse(null);
-        if (measure == null) {
+        if (!(expectation.subject() instanceof Measure measure)) {
             return Optional.empty();
         }
         double number = result.value();
@@ -84,7 +83,7 @@ public sealed interface Unmeasured {
                 TailSamples.of(measure, run)
                         .filter(TailSamples::areTooFew)
                         .filter(_ -> isOpen(expectation, number, Double.POSITIVE_INFINITY))
-                        .map(samples -> new FewSamples(measure.name(), samples));
+                        .map(samples -> new FewSamples(measure, samples));
         };
     }
 

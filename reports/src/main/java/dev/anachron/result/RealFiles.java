@@ -70,7 +70,8 @@ public final class RealFiles {
         for (RunSample sample : samples) {
             JsonObject json = into.addObject();
             JsonObject verdicts = json.putObject("verdicts");
-            sample.verdicts().forEach((name, status) -> verdicts.put(name, status.text()));
+            sample.verdicts()
+                    .forEach((promise, status) -> verdicts.put(promise.key(), status.text()));
             JsonObject numbers = json.putObject("numbers");
             sample.numbers()
                     .forEach((quantity, value) ->

@@ -4,7 +4,9 @@ import dev.anachron.answer.CountedFailure;
 import dev.anachron.answer.VariantHeadline;
 import dev.anachron.base.Digits;
 import dev.anachron.check.ClientMeasure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Outage;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.check.measure.Percentile;
@@ -35,6 +37,7 @@ import dev.anachron.report.vacuity.FaultEffects;
 import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.spi.Spelling;
+import dev.anachron.subject.Subject;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -82,24 +85,25 @@ public final class ResultJson {
                 && judged.expectations().isEmpty()
                 && !Harm.of(judged).isEmpty();
         return new JsonObject()
-                .put("about", summary.subject().words())
+                .put("about", summary.subject().label())
                 .put("text", mark.text())
                 .put("brief", mark.brief())
                 .put("style", mark.style())
                 .put("otherHarm", otherHarm)
-                .put("size", rounded(judged, summary.subject().key()))
+                .put("size", rounded(judged, summary.subject()))
                 .set("failures", failures(judged, report, summary));
     }
 
     /** What a page needs to count failures over seeds. */
     private static JsonObject failures(Judged judged, Report report, RunSummary summary) {
         JsonObject node = new JsonObject().put("undisturbed", new Vacuity(judged).undisturbed());
-        CountedFailure.asked(judged, report, summary).forEach(node.putArray("asked")::add);
-        CountedFailure.shown(judged, summary).forEach(node.putArray("shown")::add);
+        Subject.keys(CountedFailure.asked(judged, report, summary))
+                .forEach(node.putArray("asked")::add);
+        Subject.keys(CountedFailure.shown(judged, summary)).forEach(node.putArray("shown")::add);
         JsonObject all = node.putObject("all");
         for (CountedFailure failure : CountedFailure.all(judged, summary.subject())) {
-            all.putObject(failure.name())
-                    .put("promise", failure.promise())
+            all.putObject(failure.subject().key())
+                    .put("promise", failure.promise().key())
                     .put("noun", failure.noun())
                     .put("clause", failure.clause())
                     .put("state", Spelling.of(failure.state()));
@@ -142,7 +146,7 @@ public final class ResultJson {
         node.set("verdicts", verdicts(judged.findings()));
         node.set("latencyMillis", latency(judged));
         node.set("stalenessMillis", staleness(judged));
-        node.put("availability", rounded(judged, "availability"));
+        node.put(Measures.AVAILABILITY.key(), rounded(judged, Measures.AVAILABILITY));
         node.set("messages", messages(judged));
         node.set("faults", faults(run));
         node.set("expectations", expectations(judged));
@@ -157,7 +161,7 @@ public final class ResultJson {
         for (Judged.Finding finding : judged.findings()) {
             new Stories(judged)
                     .largest(finding)
-                    .ifPresent(piece -> largest.set(finding.checker(), evidence(piece)));
+                    .ifPresent(piece -> largest.set(finding.subject().key(), evidence(piece)));
         }
         if (!largest.isEmpty()) {
             node.set("largest", largest);
@@ -181,10 +185,10 @@ public final class ResultJson {
         JsonArray atLeast = node.putArray("atLeast");
         for (Judged.Measured measured : judged.measures()) {
             if (!Double.isNaN(measured.value())) {
-                measures.put(measured.measure(), Digits.rounded(measured.value(), DECIMALS));
+                measures.put(measured.measure().key(), Digits.rounded(measured.value(), DECIMALS));
             }
             if (measured.result().atLeast()) {
-                atLeast.add(measured.measure());
+                atLeast.add(measured.measure().key());
             }
         }
         JsonObject byClients = node.putObject("clients");
@@ -218,7 +222,7 @@ public final class ResultJson {
         for (ClientMeasure measure :
                 List.of(new StalePercentage(), new StalenessTime(Percentile.MAX))) {
             node.put(
-                    measure.name(),
+                    measure.key(),
                     Digits.rounded(measure.measure(judged.dossier(), name), DECIMALS));
         }
         return node;
@@ -261,7 +265,7 @@ public final class ResultJson {
     private static JsonObject waits(Judged judged) {
         JsonObject node = new JsonObject();
         for (Judged.Finding finding : new Stories(judged).unanswered()) {
-            JsonArray steps = node.putArray(finding.checker());
+            JsonArray steps = node.putArray(finding.subject().key());
             new Stories(judged).steps(finding).forEach(step -> steps.add(evidence(step)));
         }
         return node;
@@ -270,7 +274,7 @@ public final class ResultJson {
     /** The faults that the violation needs, if this was examined. Numbers are indexes of {@code faults}, from 0. */
     private static JsonObject blame(Blame blame) {
         JsonObject node = new JsonObject();
-        node.put("promise", blame.promise());
+        node.put("promise", blame.promise().key());
         node.put("text", BlameText.of(blame));
         sets(node.putArray("enough"), blame, blame.enough());
         sets(node.putArray("without"), blame, blame.without());
@@ -299,7 +303,7 @@ public final class ResultJson {
     /** The probability of the violation, if this was examined. */
     private static JsonObject odds(Odds odds) {
         JsonObject node = new JsonObject();
-        node.put("promise", odds.promise());
+        node.put("promise", odds.promise().key());
         node.put("futures", odds.points().getFirst().violated().of());
         JsonArray points = node.putArray("points");
         for (Odds.Point point : odds.points()) {
@@ -354,7 +358,7 @@ public final class ResultJson {
     static JsonObject verdicts(List<Judged.Finding> findings) {
         JsonObject node = new JsonObject();
         for (Judged.Finding finding : findings) {
-            JsonObject verdict = node.putObject(finding.checker());
+            JsonObject verdict = node.putObject(finding.subject().key());
             verdict.put("verdict", finding.verdict().status().text());
             verdict.put("reason", finding.verdict().reason());
             JsonArray evidence = verdict.putArray("evidence");
@@ -378,10 +382,20 @@ public final class ResultJson {
 
     private static JsonObject latency(Judged judged) {
         JsonObject node = new JsonObject();
-        for (String kind : List.of("read", "write")) {
-            JsonObject entry = node.putObject(kind);
-            for (String point : List.of("p50", "p95", "p99", "p999", "max")) {
-                entry.put(point, rounded(judged, "latency." + kind + ".answered." + point));
+        for (boolean reads : List.of(true, false)) {
+            JsonObject entry = node.putObject(reads ? "read" : "write");
+            for (Percentile point : List.of(
+                    Percentile.P50,
+                    Percentile.P95,
+                    Percentile.P99,
+                    Percentile.P999,
+                    Percentile.MAX)) {
+                entry.put(
+                        point.text(),
+                        rounded(
+                                judged,
+                                new OperationLatency(
+                                        reads, OperationLatency.Among.ANSWERED, point)));
             }
         }
         return node;
@@ -389,11 +403,11 @@ public final class ResultJson {
 
     private static JsonObject staleness(Judged judged) {
         JsonObject node = new JsonObject();
-        double stale = Findings.number(judged, "stale-reads");
+        double stale = Findings.number(judged, Measures.STALE_READS);
         node.put("staleReads", Digits.rounded(stale, 0));
-        for (String point : List.of("p50", "p99", "max")) {
+        for (Percentile point : List.of(Percentile.P50, Percentile.P99, Percentile.MAX)) {
             // the keys describe stale reads, so they have no value without one
-            node.put(point, stale == 0 ? null : rounded(judged, "staleness." + point));
+            node.put(point.text(), stale == 0 ? null : rounded(judged, new StalenessTime(point)));
         }
         return node;
     }
@@ -406,7 +420,8 @@ public final class ResultJson {
                 .put("dropped", messages.dropped())
                 .put(
                         "perOperation",
-                        Digits.rounded(Findings.number(judged, "messages-per-operation"), 3));
+                        Digits.rounded(
+                                Findings.number(judged, Measures.MESSAGES_PER_OPERATION), 3));
     }
 
     private static JsonArray faults(Run run) {
@@ -435,7 +450,7 @@ public final class ResultJson {
         return node;
     }
 
-    private static @Nullable BigDecimal rounded(Judged judged, String measure) {
+    private static @Nullable BigDecimal rounded(Judged judged, Subject measure) {
         return Digits.rounded(Findings.number(judged, measure), DECIMALS);
     }
 }

@@ -1,7 +1,9 @@
 package dev.anachron.result;
 
 import dev.anachron.base.Lists;
+import dev.anachron.check.Measures;
 import dev.anachron.report.content.JarChecksum;
+import dev.anachron.subject.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,15 +102,18 @@ public record StoredResult(
     }
 
     /** Reads, by measure, the availability and the stale reads that every result states; NaN if they were unknown. */
-    public SortedMap<String, Double> figures(Variant variant) throws DamagedResultException {
-        SortedMap<String, Double> figures = new TreeMap<>();
+    public SortedMap<Subject, Double> figures(Variant variant) throws DamagedResultException {
+        SortedMap<Subject, Double> figures = new TreeMap<>(Subject.BY_KEY);
         Path file = folder.resolve(ResultFiles.RESULT);
         if (Files.isRegularFile(file)) {
             JsonNode node = parse(file).path("variants").path(variants.indexOf(variant));
-            figures.put("availability", figure(node.path("availability")));
-            figures.put("stale-reads", figure(node.path("stalenessMillis").path("staleReads")));
+            figures.put(Measures.AVAILABILITY, figure(node.path(Measures.AVAILABILITY.key())));
+            figures.put(
+                    Measures.STALE_READS, figure(node.path("stalenessMillis").path("staleReads")));
             if (node.path("stalenessMillis").path("max").isNumber()) {
-                figures.put("staleness.max", figure(node.path("stalenessMillis").path("max")));
+                figures.put(
+                        Measures.STALENESS_MAX,
+                        figure(node.path("stalenessMillis").path("max")));
             }
         }
         return figures;

@@ -378,10 +378,10 @@ public final class SweepJson {
             entry.put("share", Digits.rounded(share.value(), DECIMALS));
             entry.put("low", Digits.rounded(share.low(), DECIMALS));
             entry.put("high", Digits.rounded(share.high(), DECIMALS));
-            violated.set(promise, entry);
+            violated.set(promise.key(), entry);
         });
         JsonObject undecided = node.putObject("undecided");
-        tally.undecided().forEach((promise, seeds) -> undecided.set(promise, seeds(seeds)));
+        tally.undecided().forEach((promise, seeds) -> undecided.set(promise.key(), seeds(seeds)));
         JsonObject measures = node.putObject("measures");
         tally.measures()
                 .forEach((name, spread) ->
@@ -434,7 +434,7 @@ public final class SweepJson {
         node.put("pairs", pair.pairs());
         JsonObject promises = node.putObject("violated");
         pair.promises()
-                .forEach((promise, split) -> promises.putObject(promise)
+                .forEach((promise, split) -> promises.putObject(promise.key())
                         .put("byThisAlone", split.otherAlone())
                         .put("byTheOtherAlone", split.baseAlone()));
         JsonObject measures = node.putObject("measures");

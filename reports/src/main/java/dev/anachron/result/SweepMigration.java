@@ -1,9 +1,10 @@
 package dev.anachron.result;
 
 import dev.anachron.base.Lists;
+import dev.anachron.check.Measures;
 import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.measure.OperationLatency;
-import dev.anachron.report.Known;
 import dev.anachron.sweep.RunMarks;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ final class SweepMigration {
 
     /** Fills in {@code table.outage}. In format 1, an outage of only some requests is a separate number; it is preferred, since the measure may be shorter. */
     private static void addOutage(JsonNode line) {
-        String name = Known.OUTAGE.key();
+        String name = Measures.OUTAGE.key();
         ObjectNode numbers = line.withObject("/table/numbers");
         String partial = Lists.first(numbers.propertyNames(), key -> key.startsWith(name + "."))
                 .orElse(name);
@@ -97,7 +98,9 @@ final class SweepMigration {
 
     private static boolean hasFailures(JsonNode line, String latency) {
         String kind = RunMarks.key(
-                OperationLatency.named(latency).orElseThrow().reads(),
+                OperationLatency.of(SubjectNames.parse(SelectedMeasure.wholeOf(latency)))
+                        .orElseThrow()
+                        .reads(),
                 SelectedMeasure.clientsOf(latency));
         return Stream.of(kind, RunMarks.TOTAL)
                 .anyMatch(key -> line.path("failures").path(key).path("failed").asLong(0) > 0);

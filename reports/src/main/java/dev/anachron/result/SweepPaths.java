@@ -8,8 +8,8 @@ import static dev.anachron.result.SweepFolder.SUMMARY;
 import static dev.anachron.result.SweepFolder.TABLE;
 import static dev.anachron.result.SweepFolder.UNFINISHED;
 
-import dev.anachron.check.Checkers;
-import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
+import dev.anachron.subject.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,6 @@ final class SweepPaths {
     }
 
     private static boolean isSubject(String name) {
-        return Measures.named(name).isPresent()
-                || Checkers.all().stream().anyMatch(checker -> checker.name().equals(name));
+        return !(SubjectNames.parse(name) instanceof Subject.Unknown);
     }
 }

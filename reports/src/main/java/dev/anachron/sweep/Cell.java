@@ -1,6 +1,8 @@
 package dev.anachron.sweep;
 
+import dev.anachron.check.SubjectNames;
 import dev.anachron.scenario.Expectation.Written;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 
@@ -25,6 +27,10 @@ public record Cell(String variant, List<String> sets, List<Expected> expectation
      * @param sometimes whether it is enough that some seeds meet it
      */
     public record Expected(Written written, boolean sometimes) {
+        public Subject subject() {
+            return SubjectNames.parse(written.subject());
+        }
+
         public String text() {
             return written.text();
         }

@@ -1,9 +1,9 @@
 package dev.anachron.sweep;
 
-import dev.anachron.check.measure.Elections;
-import dev.anachron.check.measure.Waits;
-import dev.anachron.report.Known;
+import dev.anachron.check.Measures;
 import dev.anachron.report.harm.BrokenPromises;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  *
  * @param asked the curve of the answer, and then the curves of {@link Variables#also}
  * @param latency the first asked curve of a latency, or else the curve of a median latency
- * @param all by their names, as the table shows them
+ * @param all by their subjects, as the table shows them
  */
-public record Curves(List<Curve> asked, Curve latency, Map<String, Curve> all) {
+public record Curves(List<Curve> asked, Curve latency, Map<Subject, Curve> all) {
 
     public Curve answer() {
         return asked.getFirst();
@@ -29,26 +29,29 @@ public record Curves(List<Curve> asked, Curve latency, Map<String, Curve> all) {
 
     static Curves of(Variables variables, List<Tally> tallies, Summary.Runs runs) {
         boolean reads = tallies.stream().anyMatch(Tally::hasReads);
-        String median = "latency." + Latencies.kind(reads) + ".p50";
-        List<String> asked = Stream.concat(
+        Subject median = reads ? Measures.READ_P50 : Measures.WRITE_P50;
+        List<Subject> asked = Stream.concat(
                         Stream.of(
-                                variables.about().isEmpty()
+                                variables.about().is(Subject.NONE)
                                         ? subject(tallies).orElse(median)
                                         : variables.about()),
                         variables.also().stream())
                 .distinct()
                 .toList();
-        String latency = asked.stream().filter(Waits::isLatency).findFirst().orElse(median);
+        Subject latency = asked.stream()
+                .filter(subject -> subject.isIn(Family.LATENCY))
+                .findFirst()
+                .orElse(median);
         boolean pooled = tallies.stream().allMatch(Tally::isPooled);
-        Map<String, Curve> all = new LinkedHashMap<>();
-        Function<String, Curve> curve = name -> all.computeIfAbsent(
-                name, _ -> new Curve(variables, variables.quantity(name), new ArrayList<>()));
+        Map<Subject, Curve> all = new LinkedHashMap<>();
+        Function<Subject, Curve> curve = subject -> all.computeIfAbsent(
+                subject, _ -> new Curve(variables, variables.quantity(subject), new ArrayList<>()));
         Stream.concat(
-                        Stream.of(Known.AVAILABILITY.key()),
+                        Stream.of(Measures.AVAILABILITY),
                         tallies.stream()
                                 .filter(_ -> !pooled)
                                 .flatMap(tally -> TableNumbers.ofClients(tally.clients())))
-                .forEach(name -> all.put(name, curve.apply(name)));
+                .forEach(subject -> all.put(subject, curve.apply(subject)));
         Curves curves = new Curves(asked.stream().map(curve).toList(), curve.apply(latency), all);
 
         tallies.forEach(tally -> add(tally, runs, List.copyOf(all.values())));
@@ -56,23 +59,23 @@ public record Curves(List<Curve> asked, Curve latency, Map<String, Curve> all) {
     }
 
     /** The estimate of a curve in one cell. */
-    Estimate estimate(String name, int cell) {
-        return Objects.requireNonNull(all.get(name)).estimates().get(cell);
+    Estimate estimate(Subject subject, int cell) {
+        return Objects.requireNonNull(all.get(subject)).estimates().get(cell);
     }
 
     /** Without {@code about}: the first expectation, or else the gravest promise that broke, or without clients the elections. */
-    private static Optional<String> subject(List<Tally> tallies) {
+    private static Optional<Subject> subject(List<Tally> tallies) {
         return Stream.concat(
                         tallies.stream()
                                 .flatMap(tally -> tally.cell().expectations().stream())
-                                .map(expected -> expected.written().subject()),
+                                .map(Cell.Expected::subject),
                         tallies.stream()
                                 .flatMap(tally ->
                                         BrokenPromises.named(tally.violated().keySet()).stream())
                                 .sorted(BrokenPromises.gravestFirst()))
                 .findFirst()
-                .or(() -> Optional.of(Elections.NAME)
-                        .filter(name -> tallies.stream().allMatch(Tally::hasOnlyElections)));
+                .or(() -> Optional.of(Measures.ELECTIONS)
+                        .filter(subject -> tallies.stream().allMatch(Tally::hasOnlyElections)));
     }
 
     private static void add(Tally tally, Summary.Runs runs, List<Curve> curves) {

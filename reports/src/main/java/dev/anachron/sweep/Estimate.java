@@ -2,6 +2,7 @@ package dev.anachron.sweep;
 
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.measure.Percentile;
+import dev.anachron.check.measure.RequestCount;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.Amount.Mark;
@@ -54,7 +55,7 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
         if (!amount.text().isEmpty()) {
             return amount.text();
         } else if (quantity.isChance()) {
-            return tally.undecided().containsKey(quantity.name()) ? "undecided" : "untested";
+            return tally.undecided().containsKey(quantity.subject()) ? "undecided" : "untested";
         }
         return tally.failures(quantity).areAll() ? "no result" : "nothing to measure";
     }
@@ -94,7 +95,7 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
                 finite.add(value);
             }
             if (candidates.size() < CANDIDATES) {
-                double answered = ran.measures().getOrDefault("requests.answered", 0.0);
+                double answered = ran.measures().getOrDefault(RequestCount.ANSWERED.key(), 0.0);
                 candidates.add(new Candidate(
                         isLowerBound ? Double.POSITIVE_INFINITY : value, answered, line.replay()));
             }
@@ -118,9 +119,10 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
 
         /** The share of runs that violated the promise, with Wilson's interval. An undecided run may hide one more. */
         private Amount chance() {
-            Share share = tally.violated(quantity.name());
-            Mark mark = tally.undecided().containsKey(quantity.name()) ? Mark.AT_LEAST : Mark.EXACT;
-            return tally.tested(quantity.name())
+            Share share = tally.violated(quantity.subject());
+            Mark mark =
+                    tally.undecided().containsKey(quantity.subject()) ? Mark.AT_LEAST : Mark.EXACT;
+            return tally.tested(quantity.subject())
                     ? new Amount(
                             100 * share.value(), "%", mark, 100 * share.low(), 100 * share.high())
                     : Amount.NONE;

@@ -1,5 +1,7 @@
 package dev.anachron.sweep;
 
+import dev.anachron.check.SubjectNames;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.RunLine.Ran;
 
 import java.util.Iterator;
@@ -20,7 +22,7 @@ public record Paired(
         Cell other,
         long pairs,
         SortedMap<String, Moments> measures,
-        SortedMap<String, Split> promises) {
+        SortedMap<Subject, Split> promises) {
     /** The numbers of seeds with which only one cell broke a promise. */
     public record Split(long baseAlone, long otherAlone) {
         Split plus(Split more) {
@@ -38,7 +40,7 @@ public record Paired(
 
     static Paired of(Cell base, Iterator<RunLine> runs, Cell other, Iterator<RunLine> others) {
         SortedMap<String, Moments> measures = new TreeMap<>();
-        SortedMap<String, Split> promises = new TreeMap<>();
+        SortedMap<Subject, Split> promises = new TreeMap<>(Subject.BY_KEY);
         long pairs = 0;
         while (runs.hasNext() && others.hasNext()) {
             RunLine baseRun = runs.next();
@@ -56,18 +58,19 @@ public record Paired(
                         .forEach(name -> measures.computeIfAbsent(name, _ -> new Moments())
                                 .add(exact(second, name) - exact(first, name)));
                 brokenAlone(first, second)
-                        .forEach(name -> promises.merge(name, new Split(1, 0), Split::plus));
+                        .forEach(promise -> promises.merge(promise, new Split(1, 0), Split::plus));
                 brokenAlone(second, first)
-                        .forEach(name -> promises.merge(name, new Split(0, 1), Split::plus));
+                        .forEach(promise -> promises.merge(promise, new Split(0, 1), Split::plus));
             }
         }
         return new Paired(base, other, pairs, measures, promises);
     }
 
-    private static Stream<String> brokenAlone(Ran run, Ran other) {
+    private static Stream<Subject> brokenAlone(Ran run, Ran other) {
         return run.violated().stream()
                 .filter(name ->
-                        !other.violated().contains(name) && !other.undecided().contains(name));
+                        !other.violated().contains(name) && !other.undecided().contains(name))
+                .map(SubjectNames::parse);
     }
 
     /** The number that the table shows; NaN if it is missing, infinite or only a lower bound. */

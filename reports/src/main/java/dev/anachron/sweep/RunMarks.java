@@ -43,6 +43,6 @@ public record RunMarks(List<String> atLeast, SortedMap<String, FailureCount> fai
 
     /** The kind, and the clients unless all count: {@code write@europe}. */
     public static String key(boolean reads, String clients) {
-        return TableNumbers.selected(Latencies.kind(reads), clients);
+        return Latencies.kind(reads) + (clients.isEmpty() ? "" : "@" + clients);
     }
 }

@@ -2,6 +2,8 @@ package dev.anachron.sweep;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.FailureCount;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.ComparisonTable;
 import dev.anachron.comparison.Outcome;
@@ -12,9 +14,9 @@ import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row;
 import dev.anachron.comparison.Row.Requests;
 import dev.anachron.comparison.Row.Setting;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.harm.NamedHarms;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
 record SweepTables(List<Tally> tallies, Curves curves) {
     /** The counts of errors that are a harm whatever the workload. */
     private static final List<Subject> ERRORS =
-            List.of(Known.LOST_WRITES, Known.LOST_UPDATES, Known.STALE_READS);
+            List.of(Measures.LOST_WRITES, Measures.LOST_UPDATES, Measures.STALE_READS);
 
     static ResultTables of(List<Tally> tallies, Curves curves) {
         return new SweepTables(tallies, curves).tables();
@@ -59,7 +61,7 @@ record SweepTables(List<Tally> tallies, Curves curves) {
                 factors.stream().map(Factor::words).toList(),
                 settings,
                 tallies.getFirst().runs());
-        boolean isAsked = !curves.answer().variables().about().isEmpty()
+        boolean isAsked = !curves.answer().variables().about().is(Subject.NONE)
                 || tallies.stream()
                         .anyMatch(tally -> !tally.cell().expectations().isEmpty());
         List<Subject> asked = askedSubjects(isAsked);
@@ -80,18 +82,17 @@ record SweepTables(List<Tally> tallies, Curves curves) {
     private List<Subject> askedSubjects(boolean isAsked) {
         Stream<Subject> harms = tallies.stream()
                 .flatMap(tally -> harms(tally).stream().limit(1))
-                .sorted(Comparator.comparing(subject -> subject.is(Known.OUTAGE)));
+                .sorted(Comparator.comparing(subject -> subject.is(Measures.OUTAGE)));
         List<Subject> harm = harms.limit(isAsked ? 0 : 1).toList();
         boolean expectsAvailability = tallies.stream()
                 .flatMap(tally -> tally.cell().expectations().stream())
-                .anyMatch(
-                        expected -> expected.written().subject().equals(Known.AVAILABILITY.key()));
+                .anyMatch(expected -> expected.subject().is(Measures.AVAILABILITY));
         return Stream.of(
                         harm.stream(),
                         curves.asked().stream()
                                 .skip(harm.size())
                                 .map(curve -> curve.quantity().subject()),
-                        Stream.<Subject>of(Known.AVAILABILITY).filter(_ -> expectsAvailability))
+                        Stream.<Subject>of(Measures.AVAILABILITY).filter(_ -> expectsAvailability))
                 .flatMap(some -> some)
                 .distinct()
                 .toList();
@@ -100,73 +101,73 @@ record SweepTables(List<Tally> tallies, Curves curves) {
     private static List<Subject> harms(Tally tally) {
         Outcome.Unserved outage = tally.outage();
         return NamedHarms.of(
-                ERRORS.stream().filter(subject -> tally.mean(subject.key()) > 0).toList(),
+                ERRORS.stream().filter(subject -> tally.mean(subject) > 0).toList(),
                 tally.violated().keySet(),
                 outage != null && outage.length().value() >= SimTime.toMillis(SimTime.SECOND));
     }
 
     private Outcome outcome(Setting setting, List<Subject> asked) {
         Tally tally = tallies.get(setting.index());
-        Map<String, Verdicts> promises = new TreeMap<>();
+        Map<Subject, Verdicts> promises = new TreeMap<>(Subject.BY_KEY);
         Stream.of(tally.violated().keySet(), tally.undecided().keySet(), tally.held())
                 .flatMap(Collection::stream)
-                .forEach(name -> promises.put(
-                        name,
+                .forEach(subject -> promises.put(
+                        subject,
                         new Verdicts(
-                                tally.violated(name).count(),
+                                tally.violated(subject).count(),
                                 tally.undecided()
-                                        .getOrDefault(name, new Tally.Seeds())
+                                        .getOrDefault(subject, new Tally.Seeds())
                                         .count(),
                                 true)));
         asked.stream()
-                .filter(name -> Quantity.of(name.key()).isChance() && tally.ended() > 0)
-                .forEach(name -> promises.putIfAbsent(name.key(), new Verdicts(0, 0, false)));
+                .filter(subject -> Quantity.of(subject).isChance() && tally.ended() > 0)
+                .forEach(subject -> promises.putIfAbsent(subject, new Verdicts(0, 0, false)));
         Map<Subject, Amount> numbers = new HashMap<>();
         Stream.of(
                         asked,
                         Outcome.USUAL,
-                        List.<Subject>of(Known.STALE_READS, Known.STALE_SHARE, Known.STALENESS_MAX))
+                        List.<Subject>of(
+                                Measures.STALE_READS, Measures.STALE_SHARE, Measures.STALENESS_MAX))
                 .flatMap(List::stream)
-                .filter(name -> !Quantity.of(name.key()).isChance())
-                .filter(name -> !name.is(Known.LOST_WRITES)
-                        || asked.contains(name)
-                        || tally.tested(Known.DURABILITY.key())
-                        || tally.mean(name.key()) > 0)
-                .forEach(name -> numbers.put(name, number(name, setting)));
+                .filter(subject -> !Quantity.of(subject).isChance())
+                .filter(subject -> !subject.is(Measures.LOST_WRITES)
+                        || asked.contains(subject)
+                        || tally.tested(Promise.DURABILITY)
+                        || tally.mean(subject) > 0)
+                .forEach(subject -> numbers.put(subject, number(subject, setting)));
         return new Outcome(setting, tally.ended(), promises, numbers, harms(tally), tally.outage());
     }
 
     private Amount number(Subject measure, Setting setting) {
         Tally tally = tallies.get(setting.index());
-        return curves.all().containsKey(measure.key())
-                ? curves.estimate(measure.key(), setting.index()).amount()
+        return curves.all().containsKey(measure)
+                ? curves.estimate(measure, setting.index()).amount()
                 : tally.total(measure)
                         .orElse(Amount.of(
-                                tally.mean(measure.key()),
-                                Quantity.of(measure.key()).unit()));
+                                tally.mean(measure), Quantity.of(measure).unit()));
     }
 
     /** A setting's rows from the means of its runs, for stored sweeps without single requests. Lost writes are known only for all clients together. */
     private Stream<Row> meanRows(Setting setting) {
         Tally tally = tallies.get(setting.index());
-        double lost = number(Known.LOST_WRITES, setting).value();
+        double lost = number(Measures.LOST_WRITES, setting).value();
         boolean oneGroup = tally.clients().equals(List.of(""));
         List<Row> rows = new ArrayList<>();
         for (String clients : tally.clients()) {
-            Function<String, Estimate> estimateOf = measure ->
-                    curves.estimate(TableNumbers.selected(measure, clients), setting.index());
+            Function<Measure, Estimate> estimateOf = measure ->
+                    curves.estimate(Measures.selected(measure, clients), setting.index());
             Row.Stale stale = new Row.Stale(
-                    estimateOf.apply("stale-share").amount().value(),
+                    estimateOf.apply(Measures.STALE_SHARE).amount().value(),
                     Double.NaN,
-                    estimateOf.apply("staleness.max").most());
+                    estimateOf.apply(Measures.STALENESS_MAX).most());
             Requests reads = requests(
                     tally.failures(true, clients),
-                    estimateOf.apply("latency.read.p50"),
-                    estimateOf.apply("latency.read.p99"));
+                    estimateOf.apply(Measures.READ_P50),
+                    estimateOf.apply(Measures.READ_P99));
             Requests writes = requests(
                     tally.failures(false, clients),
-                    estimateOf.apply("latency.write.p50"),
-                    estimateOf.apply("latency.write.p99"));
+                    estimateOf.apply(Measures.WRITE_P50),
+                    estimateOf.apply(Measures.WRITE_P99));
             if (reads.median().exists()
                     || writes.median().exists()
                     || reads.count() + writes.count() > 0) {

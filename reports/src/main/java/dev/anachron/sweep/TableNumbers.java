@@ -1,14 +1,17 @@
 package dev.anachron.sweep;
 
-import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.Outcome.Unserved;
 import dev.anachron.report.Judged;
 import dev.anachron.report.measure.UnmeasuredTime;
+import dev.anachron.subject.Measuring;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.RoleSpan;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -35,13 +38,13 @@ public record TableNumbers(
         @Nullable Unserved outage)
         implements Serializable {
     /** The measures of each row of clients in a stored sweep that has no single requests. */
-    private static final List<String> CLIENT_MEASURES = List.of(
-            "latency.read.p50",
-            "latency.read.p99",
-            "latency.write.p50",
-            "latency.write.p99",
-            "stale-share",
-            "staleness.max");
+    private static final List<Measure> CLIENT_MEASURES = List.of(
+            Measures.READ_P50,
+            Measures.READ_P99,
+            Measures.WRITE_P50,
+            Measures.WRITE_P99,
+            Measures.STALE_SHARE,
+            Measures.STALENESS_MAX);
 
     // The times under the following names are in milliseconds.
     public static final String FROM = "window.from";
@@ -68,7 +71,7 @@ public record TableNumbers(
      *
      * @param asked the measures of the curves
      */
-    public static TableNumbers of(Judged judged, List<String> clients, List<String> asked) {
+    public static TableNumbers of(Judged judged, List<String> clients, List<Subject> asked) {
         Dossier run = judged.dossier();
         SortedMap<String, Double> numbers = measuring(run);
         if (run.history().operations().isEmpty() && judged.hasRoles()) {
@@ -78,14 +81,14 @@ public record TableNumbers(
             numbers.put(EARLY_FAULT, 1.0);
         }
         List<String> atLeast = new ArrayList<>();
-        for (String name : new LinkedHashSet<>(asked)) {
-            ShownLatency.of(name, run)
+        for (Subject subject : new LinkedHashSet<>(asked)) {
+            ShownLatency.of(subject, run)
                     .filter(latency -> !latency.isRefused())
                     .map(ShownLatency::value)
                     .ifPresent(sample -> {
-                        numbers.put(name, sample.millis());
+                        numbers.put(subject.key(), sample.millis());
                         if (sample.over()) {
-                            atLeast.add(name);
+                            atLeast.add(subject.key());
                         }
                     });
         }
@@ -131,13 +134,9 @@ public record TableNumbers(
         return numbers;
     }
 
-    static Stream<String> ofClients(List<String> clients) {
+    static Stream<Measure> ofClients(List<String> clients) {
         return clients.stream()
-                .flatMap(group -> CLIENT_MEASURES.stream().map(name -> selected(name, group)));
-    }
-
-    /** The name of a measure for some clients: {@code stale-share@europe}. */
-    public static String selected(String measure, String clients) {
-        return clients.isEmpty() ? measure : measure + "@" + clients;
+                .flatMap(group ->
+                        CLIENT_MEASURES.stream().map(measure -> Measures.selected(measure, group)));
     }
 }

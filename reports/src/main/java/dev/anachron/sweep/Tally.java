@@ -4,16 +4,17 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.Outcome.Unserved;
 import dev.anachron.comparison.PooledRuns;
-import dev.anachron.report.Known;
 import dev.anachron.report.NoStorms;
-import dev.anachron.report.Subject;
 import dev.anachron.report.search.Doubt;
 import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.report.warning.Warning;
 import dev.anachron.report.warning.Warnings;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
@@ -41,15 +42,15 @@ public final class Tally {
     public static final int EXAMPLES = 20;
 
     private final Cell cell;
-    private final SortedMap<String, Seeds> violated = new TreeMap<>();
-    private final SortedMap<String, Seeds> undecided = new TreeMap<>();
+    private final SortedMap<Subject, Seeds> violated = new TreeMap<>(Subject.BY_KEY);
+    private final SortedMap<Subject, Seeds> undecided = new TreeMap<>(Subject.BY_KEY);
     private final SortedMap<String, Spread> measures = new TreeMap<>();
     private final Map<String, Seeds> unmet = new LinkedHashMap<>();
     private final Map<String, Seeds> undecidedExpectations = new LinkedHashMap<>();
     private final Map<String, Seeds> untested = new LinkedHashMap<>();
     private final SortedMap<String, Seeds> failed = new TreeMap<>();
     private final Seeds vacuous = new Seeds();
-    private final SortedSet<String> held = new TreeSet<>();
+    private final SortedSet<Subject> held = new TreeSet<>(Subject.BY_KEY);
     private final PooledRuns requests = new PooledRuns();
     private final Map<Warning, Long> caveats = new LinkedHashMap<>();
     private final Map<String, FailureCount> failures = new TreeMap<>();
@@ -114,7 +115,7 @@ public final class Tally {
         runs++;
         if (run.ending() instanceof Ran ran) {
             ended++;
-            held.addAll(ran.held());
+            ran.held().forEach(name -> held.add(SubjectNames.parse(name)));
             clients.addAll(ran.table().clients());
             ran.table()
                     .numbers()
@@ -134,10 +135,13 @@ public final class Tally {
                 requests.add(ran.requests());
                 pooledRuns++;
             }
-            overloaded += ran.measures().getOrDefault("queue-growth", 0.0) > 0 ? 1 : 0;
+            overloaded += ran.measures().getOrDefault(Measures.QUEUE_GROWTH.key(), 0.0) > 0 ? 1 : 0;
             traces = 31 * traces + ran.traceHash().hashCode() + ran.measures().hashCode();
-            ran.violated().forEach(name -> seedsOf(violated, name).add(run));
-            ran.undecided().forEach(name -> seedsOf(undecided, name).add(run));
+            ran.violated()
+                    .forEach(name -> seedsOf(violated, SubjectNames.parse(name)).add(run));
+            ran.undecided()
+                    .forEach(
+                            name -> seedsOf(undecided, SubjectNames.parse(name)).add(run));
             ran.measures()
                     .forEach((name, number) ->
                             measures.computeIfAbsent(name, _ -> new Spread()).add(number));
@@ -222,8 +226,8 @@ public final class Tally {
         return elected;
     }
 
-    private static Seeds seedsOf(Map<String, Seeds> map, String name) {
-        return map.computeIfAbsent(name, _ -> new Seeds());
+    private static <K> Seeds seedsOf(Map<K, Seeds> map, K key) {
+        return map.computeIfAbsent(key, _ -> new Seeds());
     }
 
     public Cell cell() {
@@ -255,30 +259,30 @@ public final class Tally {
     }
 
     /** For each broken promise, the seeds that broke it. */
-    public SortedMap<String, Seeds> violated() {
+    public SortedMap<Subject, Seeds> violated() {
         return Collections.unmodifiableSortedMap(violated);
     }
 
     /** For each promise that was undecided at least once, the seeds concerned. */
-    public SortedMap<String, Seeds> undecided() {
+    public SortedMap<Subject, Seeds> undecided() {
         return Collections.unmodifiableSortedMap(undecided);
     }
 
     /** How often a promise was broken. */
-    public Share violated(String promise) {
+    public Share violated(Subject promise) {
         Seeds seeds = violated.get(promise);
         return new Share(seeds == null ? 0 : seeds.count(), ended);
     }
 
     /** The promises that some run tested, and that none broke or left undecided. */
-    public List<String> held() {
+    public List<Subject> held() {
         return held.stream()
                 .filter(promise ->
                         !violated.containsKey(promise) && !undecided.containsKey(promise))
                 .toList();
     }
 
-    boolean tested(String promise) {
+    boolean tested(Subject promise) {
         return held.contains(promise) || violated.containsKey(promise);
     }
 
@@ -288,8 +292,8 @@ public final class Tally {
     }
 
     /** The number of runs in which a measure is only a lower bound, since the run ended first. */
-    public long lowerBounds(String measure) {
-        return lowerBounds.getOrDefault(measure, 0L);
+    public long lowerBounds(String storedKey) {
+        return lowerBounds.getOrDefault(storedKey, 0L);
     }
 
     /** The failures in all runs, among the operations that a quantity concerns. */
@@ -329,19 +333,19 @@ public final class Tally {
         Spread spread = measures.getOrDefault(measure.key(), new Spread());
         if (measure.countsErrors()) {
             return Optional.of(Amount.of(Math.rint(spread.mean() * spread.count()), ""));
-        } else if (measure.whole().is(Known.STALENESS_MAX)) {
+        } else if (measure.whole().is(Measures.STALENESS_MAX)) {
             return Optional.of(Amount.millis(spread.most(), false));
         }
         return requests.number(measure).filter(_ -> isPooled());
     }
 
     /** The mean of a measure's finite values; NaN without any. */
-    public double mean(String measure) {
-        Spread spread = measures.get(measure);
+    public double mean(Subject measure) {
+        Spread spread = measures.get(measure.key());
         return spread == null ? Double.NaN : spread.mean();
     }
 
-    /** The distribution of each measure that had values. */
+    /** The distribution of each measure that had values, by its stored key. */
     public SortedMap<String, Spread> measures() {
         return Collections.unmodifiableSortedMap(measures);
     }

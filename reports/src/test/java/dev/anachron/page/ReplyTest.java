@@ -15,6 +15,7 @@ import dev.anachron.scenario.Sentence.Blank;
 import dev.anachron.scenario.Sentence.Named;
 import dev.anachron.scenario.Sentence.Words;
 import dev.anachron.scenario.Told;
+import dev.anachron.subject.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -122,7 +123,8 @@ class ReplyTest {
                 written.tags(),
                 written.seed(),
                 written.variants(),
-                new Told(List.of(answer), "", List.of(), List.of(), List.of(), List.of()));
+                new Told(
+                        List.of(answer), Subject.NONE, List.of(), List.of(), List.of(), List.of()));
         Report spoken = Reports.of(told, 7, "", "", report.variants());
         return Reply.of(Answer.of(spoken));
     }

@@ -10,6 +10,7 @@ import dev.anachron.report.blame.Odds;
 import dev.anachron.report.content.Report;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.subject.Promise;
 import dev.anachron.sweep.Share;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -150,7 +151,7 @@ class ReportPageTest {
     @Test
     void whatDecidedAViolationLeadsToItsMoment() {
         Odds odds = new Odds(
-                "linearizable",
+                Promise.LINEARIZABLE,
                 List.of(
                         new Odds.Point(0, new Share(20, 50), List.of()),
                         new Odds.Point(700_000_000, new Share(21, 50), List.of("n1 →n2 late")),

@@ -10,6 +10,8 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.linearizability.Linearizable;
 import dev.anachron.check.staleness.ReadStaleness;
@@ -25,7 +27,6 @@ import dev.anachron.protocol.raft.RaftProtocol;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Reports;
 import dev.anachron.report.SampleFaults;
-import dev.anachron.report.Subject;
 import dev.anachron.report.content.Report;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
@@ -34,6 +35,7 @@ import dev.anachron.scenario.Told;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Settings;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
@@ -161,7 +163,7 @@ final class SampleReport {
                         .map(e -> new Judged.Met(
                                 e,
                                 true,
-                                e.subject().equals("linearizable")
+                                e.subject().is(Promise.LINEARIZABLE)
                                         ? linearizable.status().text()
                                         : Long.toString(stale)))
                         .toList());
@@ -171,18 +173,20 @@ final class SampleReport {
         return unchecked
                 ? List.of(
                         new Expectation(
-                                "linearizable",
+                                Promise.LINEARIZABLE,
                                 new Expectation.Violated(),
                                 "linearizable: violated"),
                         new Expectation(
-                                "stale-reads",
+                                Measures.STALE_READS,
                                 new Expectation.Compares(Expectation.Relation.MORE, 0),
                                 "stale-reads: > 0"))
                 : List.of(
                         new Expectation(
-                                "linearizable", new Expectation.Holds(), "linearizable: holds"),
+                                Promise.LINEARIZABLE,
+                                new Expectation.Holds(),
+                                "linearizable: holds"),
                         new Expectation(
-                                "stale-reads",
+                                Measures.STALE_READS,
                                 new Expectation.Compares(Expectation.Relation.EQUAL, 0),
                                 "stale-reads: = 0"));
     }
@@ -236,34 +240,45 @@ final class SampleReport {
     private static List<Judged.Finding> findings(Verdict linearizable) {
         List<Judged.Finding> findings = new ArrayList<>();
         findings.add(new Judged.Finding(
-                "linearizable",
+                Promise.LINEARIZABLE,
                 "Every operation takes effect at one instant between its call and its return.",
                 linearizable));
         findings.add(new Judged.Finding(
-                "monotonic-reads",
+                Promise.MONOTONIC_READS,
                 "A client never sees an older version after a newer one.",
                 Verdict.valid("no client's reads went backwards")));
-        for (String name : Subject.RAFT_SAFETY) {
+        for (Promise promise : List.of(
+                Promise.ELECTION_SAFETY,
+                Promise.LEADER_APPEND_ONLY,
+                Promise.LOG_MATCHING,
+                Promise.LEADER_COMPLETENESS,
+                Promise.STATE_MACHINE_SAFETY)) {
             findings.add(new Judged.Finding(
-                    name, "Raft, Figure 3: " + name + ".", Verdict.valid("it held at each event")));
+                    promise,
+                    "Raft, Figure 3: " + promise.key() + ".",
+                    Verdict.valid("it held at each event")));
         }
         return findings;
     }
 
     private static List<Judged.Measured> measures(long stale, boolean unchecked) {
         return List.of(
-                new Judged.Measured("stale-reads", "Reads that returned an old value.", "", stale),
-                new Judged.Measured("staleness.p99", "How old they were.", "ms", 3612.5),
-                new Judged.Measured("latency.read.answered.p50", "Median of reads.", "ms", 5.02),
-                new Judged.Measured("latency.read.answered.p99", "Tail of reads.", "ms", 7.98),
-                new Judged.Measured("latency.write.p99", "Tail of writes.", "ms", 330.0),
-                new Judged.Measured(
+                measured("stale-reads", "Reads that returned an old value.", stale),
+                measured("staleness.p99", "How old they were.", 3612.5),
+                measured("latency.read.answered.p50", "Median of reads.", 5.02),
+                measured("latency.read.answered.p99", "Tail of reads.", 7.98),
+                measured("latency.write.p99", "Tail of writes.", 330.0),
+                measured(
                         "availability",
                         "Share of operations that ended well.",
-                        "",
                         unchecked ? 0.9983 : 0.934),
-                new Judged.Measured("elections", "Terms that got a leader.", "", 2),
-                new Judged.Measured("leader-changes", "Leaders that took over.", "", 1));
+                measured("elections", "Terms that got a leader.", 2),
+                measured("leader-changes", "Leaders that took over.", 1));
+    }
+
+    private static Judged.Measured measured(String key, String summary, double value) {
+        return new Judged.Measured(
+                Measures.named(key).orElseThrow(), summary, Measurement.exactly(value));
     }
 
     private static Scenario.Variant variant(

@@ -6,6 +6,8 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Run;
 import dev.anachron.history.History;
@@ -23,6 +25,7 @@ import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Told;
 import dev.anachron.spi.Settings;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 
@@ -126,23 +129,28 @@ final class Example {
     }
 
     private static Judged judged(String name, Run run) {
-        Expectation expectation =
-                new Expectation("linearizable", new Expectation.Holds(), "linearizable: holds");
+        Expectation expectation = new Expectation(
+                Promise.LINEARIZABLE, new Expectation.Holds(), "linearizable: holds");
         Verdict.Evidence evidence =
                 new Verdict.Evidence(1, SimTime.micros(4_250), "c1 read x → 3 is old");
         return new Judged(
                 new Scenario.Variant(name, "", List.of(), SETUP, List.of(expectation)),
                 run,
                 List.of(new Judged.Finding(
-                        "linearizable",
+                        Promise.LINEARIZABLE,
                         "It looks like one copy.",
                         Verdict.invalid("It does not.", List.of(evidence)))),
                 List.of(
-                        new Judged.Measured("latency.read.answered.p50", "", "ms", 1.9),
-                        new Judged.Measured("stale-reads", "", "", 37),
-                        new Judged.Measured("staleness.max", "", "ms", Double.NaN),
-                        new Judged.Measured("availability", "", "", 1)),
+                        measured("latency.read.answered.p50", 1.9),
+                        measured("stale-reads", 37),
+                        measured("staleness.max", Double.NaN),
+                        measured("availability", 1)),
                 List.of(new Judged.Met(expectation, false, "violated")));
+    }
+
+    private static Judged.Measured measured(String key, double value) {
+        return new Judged.Measured(
+                Measures.named(key).orElseThrow(), "", Measurement.exactly(value));
     }
 
     private static final Setup SETUP = new Setup(

@@ -3,7 +3,9 @@ package dev.anachron.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.FailureCount;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.report.harm.BrokenPromises;
+import dev.anachron.subject.Promise;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.RunLine;
@@ -83,9 +85,10 @@ class MigrationsTest {
                         .replace('\'', '"'));
         Tally tally = new Tally(new Cell("base", List.of(), List.of()));
         tally.add(run);
-        assertThat(tally.failures(Quantity.of("latency.read.p99")))
+        assertThat(tally.failures(Quantity.of(SubjectNames.parse("latency.read.p99"))))
                 .isEqualTo(new FailureCount("request", 3, 10));
-        assertThat(BrokenPromises.named(tally.violated().keySet())).containsExactly("linearizable");
+        assertThat(BrokenPromises.named(tally.violated().keySet()))
+                .containsExactly(Promise.LINEARIZABLE);
         assertThat(SweepJson.run(SweepJson.line(run)))
                 .as("merge writes the line again")
                 .isEqualTo(run);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.scenario.Expectation.Written;
+import dev.anachron.subject.Promise;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.How;
 import dev.anachron.sweep.RunLine.Ran;
@@ -69,8 +70,8 @@ class TallyTest {
 
         assertThat(tally.runs()).isEqualTo(4);
         assertThat(tally.ended()).isEqualTo(3);
-        assertThat(tally.violated("linearizable")).isEqualTo(new Share(1, 3));
-        assertThat(tally.violated("causal")).isEqualTo(new Share(0, 3));
+        assertThat(tally.violated(Promise.LINEARIZABLE)).isEqualTo(new Share(1, 3));
+        assertThat(tally.violated(Promise.CAUSAL)).isEqualTo(new Share(0, 3));
         assertThat(of(tally.failed(), "hung").first())
                 .containsExactly(new Tally.Example(3, "run 3"));
         Spread latency = of(tally.measures(), "latency.read.p99");
@@ -124,7 +125,7 @@ class TallyTest {
     void aHundredThousandRunsAreNoMoreThanTheirNumbers() {
         LongStream.rangeClosed(1, 100_000)
                 .forEach(seed -> run(seed, ran(List.of("pram"), (double) seed)));
-        assertThat(of(tally.violated(), "pram").first()).hasSize(Tally.EXAMPLES);
+        assertThat(of(tally.violated(), Promise.PRAM).first()).hasSize(Tally.EXAMPLES);
         Spread spread = of(tally.measures(), "latency.read.p99");
         assertThat(spread.mean()).isCloseTo(50_000.5, within(1e-6));
         assertThat(spread.moments().deviation()).isCloseTo(28_867.66, within(0.01));
@@ -142,8 +143,8 @@ class TallyTest {
         assertThat(of(paired.measures(), "latency.read.p99").mean()).isEqualTo(-3.5);
         assertThat(of(paired.measures(), "latency.read.p99").half())
                 .isCloseTo(12.706205 * 0.5, within(1e-6));
-        assertThat(of(paired.promises(), "linearizable").baseAlone()).isEqualTo(1);
-        assertThat(of(paired.promises(), "linearizable").otherAlone()).isZero();
+        assertThat(of(paired.promises(), Promise.LINEARIZABLE).baseAlone()).isEqualTo(1);
+        assertThat(of(paired.promises(), Promise.LINEARIZABLE).otherAlone()).isZero();
     }
 
     @ParameterizedTest
@@ -158,8 +159,8 @@ class TallyTest {
         assertThat(of(paired.measures(), "latency.read.p99").half()).isNaN();
     }
 
-    private static <V> V of(Map<String, V> map, String name) {
-        return Objects.requireNonNull(map.get(name), name);
+    private static <K, V> V of(Map<K, V> map, K key) {
+        return Objects.requireNonNull(map.get(key), key::toString);
     }
 
     private static RunLine line(long seed, String violated, double latency) {

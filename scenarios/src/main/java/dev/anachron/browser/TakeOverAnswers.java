@@ -2,7 +2,6 @@ package dev.anachron.browser;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
@@ -151,10 +150,10 @@ final class TakeOverAnswers {
         JsonArray promises = answer.putArray("promises");
         for (Finding finding : findings) {
             JsonArray story = promises.addObject()
-                    .put("name", finding.checker())
-                    .put("noun", PromiseNouns.of(finding.checker()))
+                    .put("name", finding.subject().key())
+                    .put("noun", finding.subject().noun())
                     .put("status", finding.status().text())
-                    .put("meaning", finding.promise())
+                    .put("meaning", finding.definition())
                     .put("reason", finding.verdict().reason())
                     .putArray("story");
             if (withStory && finding.status() == Status.INVALID) {

@@ -1,6 +1,7 @@
 package dev.anachron.lab;
 
 import dev.anachron.check.Checkers;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -129,7 +130,7 @@ public final class Trial {
     private Loaded load(long seed, String... promises) {
         List<String> changes = new ArrayList<>(sets);
         Stream.of(promises)
-                .filter(Checkers::isStepRule)
+                .filter(name -> Checkers.isStepRule(SubjectNames.parse(name)))
                 .forEach(rule -> changes.add("expect." + rule + "=holds"));
         String yaml = yaml();
         Source source = new Source(protocol, yaml);

@@ -1,7 +1,6 @@
 package dev.anachron.lab;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -30,13 +29,15 @@ import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.text.Nearest;
-import dev.anachron.trace.Storm;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,17 +48,16 @@ import java.util.stream.Collectors;
 final class TrialRunner {
     private static final RunLimits LIMITS = RunLimits.ofEvents(RunLimits.USUAL_EVENTS);
 
-    private final List<String> promises;
+    private final List<Promise> promises;
     /** The reason why each promise has not been tested so far. */
-    private final Map<String, String> untested = new LinkedHashMap<>();
+    private final Map<Subject, String> untested = new LinkedHashMap<>();
 
     /** The first run in which each promise neither held nor broke. */
-    private final Map<String, Loaded> undecided = new LinkedHashMap<>();
+    private final Map<Subject, Loaded> undecided = new LinkedHashMap<>();
 
     TrialRunner(String... promises) {
         needOne(promises);
-        this.promises = List.of(promises);
-        this.promises.forEach(TrialRunner::requireKnown);
+        this.promises = Arrays.stream(promises).map(TrialRunner::parse).toList();
         this.promises.forEach(promise -> untested.put(promise, "there was no run"));
     }
 
@@ -69,13 +69,15 @@ final class TrialRunner {
         }
     }
 
-    private static void requireKnown(String promise) {
-        List<String> known =
-                NoStorms.withAllCheckers().stream().map(Checker::name).toList();
+    private static Promise parse(String promise) {
+        List<String> known = NoStorms.withAllCheckers().stream()
+                .map(checker -> checker.promise().key())
+                .toList();
         if (!known.contains(promise)) {
             throw new IllegalArgumentException(
                     "there is no promise '" + promise + "'" + Nearest.expectation(promise, known));
         }
+        return Promise.named(promise).orElseThrow();
     }
 
     /** Fails if a promise is broken or undecided. */
@@ -88,7 +90,7 @@ final class TrialRunner {
     }
 
     /** The verdicts of a run. It notes which promises the run has tested or left undecided. */
-    private Map<String, Verdict> judged(Loaded loaded) {
+    private Map<Subject, Verdict> judged(Loaded loaded) {
         Assessment assessed = assessed(loaded);
         IdleFaults faults = new IdleFaults(
                 assessed.run(), loaded.scenario().variants().getFirst().setup());
@@ -121,8 +123,8 @@ final class TrialRunner {
     void allTested() {
         if (!untested.isEmpty()) {
             throw new AssertionError(untested.entrySet().stream()
-                    .map(entry ->
-                            entry.getKey() + " was never put to the test: " + entry.getValue())
+                    .map(entry -> entry.getKey().key() + " was never put to the test: "
+                            + entry.getValue())
                     .collect(Collectors.joining("\n")));
         }
     }
@@ -130,12 +132,12 @@ final class TrialRunner {
     /** Fails if the run does not end, or ends in a storm that the test is not about. */
     private Assessment assessed(Loaded loaded) {
         Variant variant = loaded.scenario().variants().getFirst();
-        for (String promise : promises) {
+        for (Promise promise : promises) {
             if (variant.setup().usesLogs() && !Checkers.appliesToLogs(promise)) {
                 throw new IllegalArgumentException(ExpectReader.notOfLogs(promise));
             } else if (variant.setup().measuring().omits(promise)) {
                 throw new IllegalArgumentException(
-                        variant.setup().measuring().omitted().get(promise));
+                        variant.setup().measuring().omitted().get(promise.key()));
             }
         }
         long seed = loaded.scenario().seed();
@@ -157,8 +159,8 @@ final class TrialRunner {
                                     + ")",
                             failed.thrown());
                 } else if (failed.symptom().kind() == FailureSignature.Kind.STORM
-                        && !promises.equals(List.of(Storm.PROMISE))) {
-                    throw new AssertionError(failureMessage(loaded, Storm.PROMISE));
+                        && !promises.equals(List.of(Promise.NO_STORMS))) {
+                    throw new AssertionError(failureMessage(loaded, Promise.NO_STORMS));
                 }
             }
             return Objects.requireNonNull(result.assessment());
@@ -168,7 +170,7 @@ final class TrialRunner {
     }
 
     /** The story of the broken promise, with the path of the run's page. */
-    private static String failureMessage(Loaded loaded, String promise) {
+    private static String failureMessage(Loaded loaded, Subject promise) {
         long seed = loaded.scenario().seed();
         try (TraceStores stores = TraceStores.temporary()) {
             Report report = Runs.shown(Runs.report(
@@ -180,7 +182,7 @@ final class TrialRunner {
             Judged judged = Judgement.asking(promise, report.variants().getFirst());
             Finding finding = Findings.named(judged, promise)
                     .orElseThrow(() -> new AssertionError(
-                            promise + " does not apply to this cluster and its clients"));
+                            promise.key() + " does not apply to this cluster and its clients"));
             Path folder = folder().resolve(loaded.scenario().name()).resolve(Long.toString(seed));
             ResultWriter.write(report, loaded, folder, Rendering.PAGE);
             String steps = new Stories(judged).explains(finding)
@@ -190,12 +192,13 @@ final class TrialRunner {
                                             + step.text())
                                     .collect(Collectors.joining())
                     : "";
-            return promise + " " + Findings.word(finding.verdict().status()) + " with seed " + seed
+            return promise.key() + " " + Findings.word(finding.verdict().status()) + " with seed "
+                    + seed
                     + ": " + finding.verdict().reason() + steps + "\nThe run as a page: "
                     + folder.resolve("report.html").toUri();
         } catch (IOException | CannotWriteException e) {
-            return promise + " is violated with seed " + seed + "; the page cannot be written: "
-                    + e.getMessage();
+            return promise.key() + " is violated with seed " + seed
+                    + "; the page cannot be written: " + e.getMessage();
         }
     }
 

@@ -9,15 +9,11 @@ import dev.anachron.check.ClientView;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
 import dev.anachron.check.lost.NothingLost;
-import dev.anachron.check.measure.Aborts;
-import dev.anachron.check.measure.LostWrites;
-import dev.anachron.check.measure.OkFraction;
 import dev.anachron.check.measure.OperationLatency;
-import dev.anachron.check.measure.StaleReads;
 import dev.anachron.check.measure.StaleVersions;
 import dev.anachron.check.measure.StalenessTime;
-import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.engine.Run;
 import dev.anachron.histories.KnownOrder;
@@ -35,6 +31,7 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Settings;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.Trace;
 
 import java.util.ArrayList;
@@ -46,19 +43,19 @@ import java.util.stream.Stream;
 
 /** Judges and measures a run, real or simulated, by what its clients saw and nothing else. */
 public final class ClientJudgement {
-    private static final List<Measure> COUNTS = List.of(new Aborts(), new OkFraction(false));
+    private static final List<Measure> COUNTS = List.of(Measures.ABORTS, Measures.OK_FRACTION);
     private static final List<Measure> ORDER_MEASURES =
-            List.of(new LostWrites(), new StaleReads(), new StaleVersions());
+            List.of(Measures.LOST_WRITES, Measures.STALE_READS, new StaleVersions());
     private static final List<Measure> WAIT_MEASURES =
-            Lists.concat(OperationLatency.ALL, List.of(new UnavailableFor()));
+            Lists.concat(OperationLatency.ALL, List.of(Measures.OUTAGE));
 
     /** The meanings that differ from those in a run with a trace. */
-    private static final Map<String, String> SUMMARIES = Map.of(
-            "aborts", "How many transactions failed.",
-            "lost-writes", "How many acknowledged writes the final reads lack.",
-            "stale-reads",
+    private static final Map<Measure, String> SUMMARIES = Map.of(
+            Measures.ABORTS, "How many transactions failed.",
+            Measures.LOST_WRITES, "How many acknowledged writes the final reads lack.",
+            Measures.STALE_READS,
                     "How many reads missed a change that had been acknowledged before they began.",
-            "unavailable-for", "The longest time in which the requests of one client were missed.");
+            Measures.OUTAGE, "The longest time in which the requests of one client were missed.");
 
     /** A placeholder, since a set-up needs a protocol and that of a recorded system is not known. */
     private record UnknownProtocol(String name) implements Protocol {
@@ -96,7 +93,7 @@ public final class ClientJudgement {
     public static List<Finding> deciding(Judged judged) {
         return IsolationChecker.judges(judged.history())
                 ? TransactionJudgement.deciding(KnownOrder.ALL, judged.findings(), List.of())
-                : HistoryJudgement.deciding(judged.findings(), List.of());
+                : HistoryJudgement.deciding(judged.findings(), AskedPromises.ALL);
     }
 
     private static List<Finding> findings(History history) {
@@ -106,7 +103,8 @@ public final class ClientJudgement {
                     Lists.filter(Checkers.OF_TRANSACTIONS, checker -> checker.concerns(history)),
                     checker -> checker.judge(dossier));
         }
-        List<Finding> findings = new ArrayList<>(HistoryJudgement.of(history, List.of(), null));
+        List<Finding> findings =
+                new ArrayList<>(new ModelJudgement(history, null).findings(AskedPromises.ALL));
         NothingLost lossChecker = history.circumstances().finalReadsNanos() == SimTime.NEVER
                 ? NothingLost.ofSets(history)
                 : NothingLost.BY_FINAL_READS;
@@ -141,7 +139,7 @@ public final class ClientJudgement {
                         measures(ORDER_MEASURES, withInitial, ordered),
                         measures(StalenessTime.ALL, withInitial, timed))
                 .flatMap(some -> some)
-                .sorted(Comparator.comparing(Measured::measure))
+                .sorted(Comparator.comparing(Measured::measure, Subject.BY_KEY))
                 .toList();
         Run run = new Run(
                 0,
@@ -159,9 +157,8 @@ public final class ClientJudgement {
             List<Measure> measures, Dossier dossier, boolean known) {
         return measures.stream()
                 .map(measure -> new Measured(
-                        measure.name(),
-                        SUMMARIES.getOrDefault(measure.name(), measure.summary()),
-                        measure.unit(),
+                        measure,
+                        SUMMARIES.getOrDefault(measure, measure.summary()),
                         known ? measure.measurement(dossier) : Measurement.ABSENT));
     }
 

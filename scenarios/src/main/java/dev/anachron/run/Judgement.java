@@ -8,7 +8,6 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.measure.FreshReads;
 import dev.anachron.check.measure.ShownLatency;
@@ -34,7 +33,8 @@ import dev.anachron.scenario.Expectation.Near;
 import dev.anachron.scenario.Scenario.Published;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup.Cluster;
-import dev.anachron.trace.Storm;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,14 +58,14 @@ public final class Judgement {
 
     private static final List<Checker> WITH_SESSIONS = Stream.concat(
                     Checkers.GENERAL.stream(), Checkers.OF_COORDINATION.stream())
-            .sorted(Comparator.comparing(Checker::name))
+            .sorted(Comparator.comparing(Checker::promise))
             .toList();
 
     private static final Judgement DEFAULT = new Judgement(Judgement::checkers, Measures.ALL);
 
     private final Function<Simulated, List<Checker>> checkers;
     private final List<Measure> measures;
-    /** Each measure's name, summary and unit without a value. They are computed once, since that takes as long as many measures do. */
+    /** Each measure with its summary, but without a value. The summaries are made once, since that takes as long as many measures do. */
     private final List<Measured> templates;
 
     /** @param checkers chooses the checkers for a run */
@@ -100,7 +100,7 @@ public final class Judgement {
                 run, (checkers, dossier) -> CheckerRunner.judge(checkers, dossier, subjects(run)));
     }
 
-    private static List<String> subjects(Simulated run) {
+    private static List<Subject> subjects(Simulated run) {
         return Stream.concat(
                         Stream.of(run.variant().setup().measuring().about()),
                         run.variant().expectations().stream().map(Expectation::subject))
@@ -108,14 +108,14 @@ public final class Judgement {
     }
 
     /** The verdict of one checker in the catalogue. Checkers on which it depends run, too. */
-    public static Verdict verdict(String checker, Run run) {
-        return Objects.requireNonNull(Promises.verdicts(List.of(checker), run).get(checker));
+    public static Verdict verdict(Subject promise, Run run) {
+        return Objects.requireNonNull(Promises.verdicts(List.of(promise), run).get(promise));
     }
 
     /** Adds the verdict on a rule of consensus that a command or test asks for, if the scenario did not. */
-    public static Judged asking(String promise, Judged judged) {
+    public static Judged asking(Subject promise, Judged judged) {
         List<Checker> missing = Checkers.OF_CONSENSUS.stream()
-                .filter(rule -> rule.name().equals(promise)
+                .filter(rule -> rule.promise().equals(promise)
                         && !judged.setup().cluster().protocol().usesConsensus()
                         && Findings.named(judged, promise).isEmpty())
                 .toList();
@@ -140,21 +140,21 @@ public final class Judgement {
         Variant variant = simulated.variant();
         List<Checker> checkers = new ArrayList<>(operationCheckers(simulated));
         if (variant.setup().cluster().work().exceptionsCrash()
-                || isAsked(variant, NoExceptions.NAME)) {
+                || isAsked(variant, Promise.NO_EXCEPTIONS)) {
             checkers.add(Checkers.NO_EXCEPTIONS);
         }
         Checkers.STEP_RULES.stream()
-                .filter(rule -> isAsked(variant, rule.name()))
+                .filter(rule -> isAsked(variant, rule.promise()))
                 .forEach(checkers::add);
-        if (hasStorm(simulated) || isAsked(variant, Storm.PROMISE)) {
+        if (hasStorm(simulated) || isAsked(variant, Promise.NO_STORMS)) {
             checkers.add(NoStorms.CHECKER);
         }
-        checkers.removeIf(checker -> variant.setup().measuring().omits(checker.name()));
+        checkers.removeIf(checker -> variant.setup().measuring().omits(checker.promise()));
         return checkers;
     }
 
     /** Whether an expectation or the question names the promise. */
-    private static boolean isAsked(Variant variant, String promise) {
+    private static boolean isAsked(Variant variant, Subject promise) {
         return variant.expects(promise) || variant.setup().measuring().about().equals(promise);
     }
 
@@ -165,14 +165,14 @@ public final class Judgement {
     /** A storm fails a run unless the scenario expects it. */
     private static Stream<Expectation> expectations(Simulated simulated) {
         Stream<Expectation> written = simulated.variant().expectations().stream();
-        return hasStorm(simulated) && !simulated.variant().expects(Storm.PROMISE)
+        return hasStorm(simulated) && !simulated.variant().expects(Promise.NO_STORMS)
                 ? Stream.concat(Stream.of(NoStorms.EXPECTED), written)
                 : written;
     }
 
     private static List<Checker> operationCheckers(Simulated simulated) {
         Cluster cluster = simulated.variant().setup().cluster();
-        Predicate<Checker> isAsked = checker -> isAsked(simulated.variant(), checker.name());
+        Predicate<Checker> isAsked = checker -> isAsked(simulated.variant(), checker.promise());
         Predicate<Checker> applies =
                 isAsked.or(checker -> checker.concerns(simulated.run().history()));
         if (cluster.transactions()) {
@@ -186,14 +186,14 @@ public final class Judgement {
         List<Checker> specific = Checkers.OF_WORKLOADS.stream().filter(applies).toList();
         // Such a checker replaces the models, unless only the question names it.
         boolean replaces = specific.stream()
-                .anyMatch(checker -> simulated.variant().expects(checker.name())
+                .anyMatch(checker -> simulated.variant().expects(checker.promise())
                         || checker.concerns(simulated.run().history()));
         boolean logs = simulated.variant().setup().usesLogs();
         return Stream.concat(
                         specific.stream(), models.stream().filter(isAsked.or(model -> !replaces)))
                 .filter(isAsked.or(checker -> cluster.protocol().usesConsensus()
                         || !Checkers.OF_CONSENSUS.contains(checker)))
-                .filter(checker -> !logs || Checkers.appliesToLogs(checker.name()))
+                .filter(checker -> !logs || Checkers.appliesToLogs(checker.promise()))
                 .toList();
     }
 
@@ -223,18 +223,18 @@ public final class Judgement {
     }
 
     private Judged judge(
-            Simulated simulated, BiFunction<List<Checker>, Dossier, Map<String, Verdict>> runner) {
+            Simulated simulated, BiFunction<List<Checker>, Dossier, Map<Promise, Verdict>> runner) {
         Run whole = SecondLook.probed(simulated.run(), simulated.variant().setup());
         Run run = simulated.run().with(whole.trace().visibility());
         Dossier kept = new Dossier(run.history(), run.trace());
         Dossier dossier = kept.isExcerpt() ? new Dossier(whole.history(), whole.trace()) : kept;
         List<Checker> chosen = checkers.apply(simulated);
-        Map<String, Verdict> verdicts = NoStorms.qualified(runner.apply(chosen, dossier), dossier);
-        Map<String, Verdict> shown = kept.isExcerpt()
+        Map<Promise, Verdict> verdicts = NoStorms.qualified(runner.apply(chosen, dossier), dossier);
+        Map<Promise, Verdict> shown = kept.isExcerpt()
                 ? withKeptEvidence(verdicts, runner.apply(chosen, kept))
                 : verdicts;
         List<Finding> findings =
-                findings(chosen, checker -> Objects.requireNonNull(shown.get(checker.name())));
+                findings(chosen, checker -> Objects.requireNonNull(shown.get(checker.promise())));
         List<Measured> numbers = new ArrayList<>();
         for (int i = 0; i < measures.size(); i++) {
             numbers.add(templates.get(i).with(measures.get(i).measurement(dossier)));
@@ -272,11 +272,11 @@ public final class Judgement {
     }
 
     /** Merges the verdicts on a whole run with those on its kept excerpt. A violation beyond the excerpt keeps its reason, but no evidence. */
-    private static Map<String, Verdict> withKeptEvidence(
-            Map<String, Verdict> all, Map<String, Verdict> kept) {
-        Map<String, Verdict> shown = new TreeMap<>(kept);
-        shown.replaceAll((name, early) -> {
-            Verdict whole = Objects.requireNonNull(all.get(name));
+    private static Map<Promise, Verdict> withKeptEvidence(
+            Map<Promise, Verdict> all, Map<Promise, Verdict> kept) {
+        Map<Promise, Verdict> shown = new TreeMap<>(kept);
+        shown.replaceAll((promise, early) -> {
+            Verdict whole = Objects.requireNonNull(all.get(promise));
             return early.status() == Verdict.Status.INVALID
                     ? early
                     : whole.status() == Verdict.Status.INVALID
@@ -288,37 +288,37 @@ public final class Judgement {
 
     /** The finding on the same promise with another verdict. */
     public static Finding revised(Finding finding, Verdict verdict) {
-        return new Finding(finding.checker(), finding.promise(), verdict);
+        return new Finding(finding.subject(), finding.definition(), verdict);
     }
 
     static List<Finding> findings(List<Checker> checkers, Function<Checker, Verdict> verdict) {
         return checkers.stream()
-                .map(checker ->
-                        new Finding(checker.name(), checker.promise(), verdict.apply(checker)))
+                .map(checker -> new Finding(
+                        checker.promise(), checker.definition(), verdict.apply(checker)))
                 .toList();
     }
 
     private static Measured withoutValue(Measure measure) {
-        return new Measured(measure.name(), measure.summary(), measure.unit(), Double.NaN);
+        return new Measured(measure, Double.NaN);
     }
 
     /**
      * Measures that only the variant names, since their names contain values, and so the catalogue
      * lacks them.
      */
-    private static Stream<String> namedMeasures(Variant variant) {
+    private static Stream<Subject> namedMeasures(Variant variant) {
         return Stream.of(
                         variant.expectations().stream().map(Expectation::subject),
                         variant.published().stream().map(Published::measure),
                         Stream.of(variant.setup().measuring().about()),
                         variant.setup().probing().freshAtNanos().stream()
-                                .map(nanos -> new FreshReads(nanos).name()))
-                .flatMap(names -> names);
+                                .<Subject>map(FreshReads::new))
+                .flatMap(subjects -> subjects);
     }
 
     /** Compares a verdict or a measure of the run with an expectation. */
     public static Met compare(Expectation expectation, Judged judged) {
-        String subject = expectation.subject();
+        Subject subject = expectation.subject();
         if (expectation.demand() instanceof Compares demand) {
             Measurement result = judged.measured(subject).result();
             double number = result.value();
@@ -344,7 +344,7 @@ public final class Judgement {
     }
 
     /** A measure's value as text. An infinite latency comes with what became of the requests without a result. */
-    private static String number(Judged judged, String measure) {
+    private static String number(Judged judged, Subject measure) {
         double number = judged.measure(measure);
         return ShownLatency.of(measure, judged.dossier())
                 .filter(_ -> Double.isInfinite(number))
@@ -407,7 +407,7 @@ public final class Judgement {
         return unit.equals("ms") && Double.isFinite(number) && Math.abs(number) >= MS_PER_S;
     }
 
-    private static String unit(Judged judged, String measure) {
+    private static String unit(Judged judged, Subject measure) {
         return Findings.measured(judged, measure).map(Measured::unit).orElse("");
     }
 }

@@ -12,6 +12,7 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 
@@ -27,7 +28,7 @@ final class RecordedIds {
                 ? CHECKER.check(Dossier.of(
                         new History(Lists.map(history.operations(), RecordedIds::generated))))
                 : Verdict.unknown("This is a promise about generated ids; here is none.");
-        return new Finding(CHECKER.name(), CHECKER.promise(), verdict);
+        return new Finding(CHECKER.promise(), CHECKER.definition(), verdict);
     }
 
     private static Operation generated(Operation creation) {
@@ -51,11 +52,12 @@ final class RecordedIds {
         History duplicate = history.with(List.of(
                 two.get(0).numbered(0),
                 second.part(repeated, second.outcome(), second.value()).numbered(1)));
-        List<String> broken = Findings.names(
-                HistoryJudgement.of(duplicate, List.of(), null), Verdict.Status.INVALID);
+        List<Subject> broken = Findings.subjects(
+                new ModelJudgement(duplicate, null).findings(AskedPromises.ALL),
+                Verdict.Status.INVALID);
         return findings.stream()
                 .map(finding -> finding.status() == Verdict.Status.VALID
-                                && broken.contains(finding.checker())
+                                && broken.contains(finding.subject())
                         ? Judgement.revised(finding, Verdict.valid("No id was given twice."))
                         : finding)
                 .toList();

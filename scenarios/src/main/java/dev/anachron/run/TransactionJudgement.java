@@ -12,10 +12,10 @@ import dev.anachron.histories.KnownOrder;
 import dev.anachron.histories.Workload;
 import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,43 +25,46 @@ public final class TransactionJudgement {
      * The level that decides the exit code by default. For single operations it is equivalent to
      * linearizability.
      */
-    public static final String USUAL = "strict-serializable";
+    public static final Promise USUAL = Promise.STRICT_SERIALIZABLE;
     /** The level that decides the exit code for histories without times. */
-    private static final String UNTIMED = "strong-session-serializable";
+    private static final Promise UNTIMED = Promise.STRONG_SESSION_SERIALIZABLE;
 
     /** The level that decides the exit code for histories without times and processes. */
-    private static final String UNORDERED = "serializable";
+    private static final Promise UNORDERED = Promise.SERIALIZABLE;
 
     /**
      * The weakest level that keeps the total of a bank constant: a transfer is only visible with
      * those before it, and none is lost.
      */
-    private static final String KEEPS_TOTALS = "parallel-snapshot-isolation";
-
-    private static final String COVERED_PROMISE = "No account holds less than nothing.";
+    private static final Promise KEEPS_TOTALS = Promise.PARALLEL_SNAPSHOT_ISOLATION;
 
     private TransactionJudgement() {}
 
-    /** The names of all levels and promises. */
-    public static List<String> levels() {
+    /** All levels and promises. */
+    public static List<Promise> levels() {
         return Stream.concat(
-                        Isolation.MAP.levels().stream().map(Level::name),
-                        Stream.of(Balances.TOTAL, Balances.COVERED))
+                        Isolation.MAP.levels().stream().map(Level::promise),
+                        Stream.of(Promise.CONSTANT_TOTAL, Promise.NO_OVERDRAFT))
                 .toList();
     }
 
-    /** The names of the levels and promises that can be judged for a workload. */
-    public static List<String> levels(Workload workload) {
-        return Lists.filter(levels(), name -> workload == Workload.BANK || Isolation.MAP.has(name));
+    /** The levels and promises that can be judged for a workload. */
+    public static List<Promise> levels(Workload workload) {
+        return Lists.filter(
+                levels(), level -> workload == Workload.BANK || Isolation.MAP.has(level));
     }
 
-    /** The name of a level, which may have several; null if it is unknown. */
-    public static @Nullable String level(String name) {
-        Isolation level = Isolation.of(name);
-        if (level != null) {
-            return level.name();
-        }
-        return levels().contains(name) ? name : null;
+    /** The level for a name in an option, of which it may have several; null if it is unknown. */
+    public static @Nullable Promise level(String name) {
+        return switch (name) {
+            case "strong-serializable" -> Promise.STRICT_SERIALIZABLE;
+            case "conflict-serializable" -> Promise.SERIALIZABLE;
+            case "consistent-view" -> Promise.PARALLEL_SNAPSHOT_ISOLATION;
+            case "causal", "causal-cerone" -> Promise.TRANSACTIONAL_CAUSAL;
+            // Terry's prefix is one of the order in which a client wrote.
+            case "consistent-prefix" -> Promise.STRONG_SESSION_PREFIX;
+            default -> Promise.named(name).filter(levels()::contains).orElse(null);
+        };
     }
 
     /**
@@ -71,19 +74,19 @@ public final class TransactionJudgement {
      * @param budget the budget of each search; null for the default
      */
     public static List<Finding> of(
-            Transactions history, List<String> levels, @Nullable Long budget) {
+            Transactions history, List<Promise> levels, @Nullable Long budget) {
         return IsolationJudge.judge(
                         history, levels, budget == null ? IsolationJudge.BUDGET : budget)
                 .entrySet()
                 .stream()
                 .map(entry ->
-                        new Finding(entry.getKey(), promise(entry.getKey()), entry.getValue()))
+                        new Finding(entry.getKey(), definition(entry.getKey()), entry.getValue()))
                 .toList();
     }
 
     /** Judges a history from a file. Without processes, a level about sessions only holds if real time shows it. */
     public static List<Finding> of(
-            ReadTransactions read, List<String> levels, @Nullable Long budget) {
+            ReadTransactions read, List<Promise> levels, @Nullable Long budget) {
         if (read.workload() == Workload.BANK) {
             return ofBank(read.transactions(), levels);
         }
@@ -100,7 +103,7 @@ public final class TransactionJudgement {
 
     private static boolean needsProcesses(
             Finding finding, Transactions history, @Nullable Long budget) {
-        Isolation level = Objects.requireNonNull(Isolation.of(finding.checker()));
+        Isolation level = Isolation.of(finding.subject());
         if (level.time() != Isolation.Time.SESSION || finding.verdict().status() != Status.VALID) {
             return false;
         }
@@ -109,30 +112,31 @@ public final class TransactionJudgement {
                         != Status.VALID;
     }
 
-    private static String promise(String level) {
-        return Objects.requireNonNull(Isolation.of(level)).promise();
+    private static String definition(Promise level) {
+        return Isolation.of(level).definition();
     }
 
     /**
      * Judges the reads of a bank. Its balances repeat, so they do not show which transfers a read
      * saw.
      */
-    public static List<Finding> ofBank(Transactions history, List<String> levels) {
+    public static List<Finding> ofBank(Transactions history, List<Promise> levels) {
         Balances balances = new Balances(history);
         Verdict total = balances.total();
         List<Finding> findings = new ArrayList<>();
-        findings.add(new Finding(Balances.TOTAL, Balances.TOTAL_PROMISE, total));
-        findings.add(new Finding(Balances.COVERED, COVERED_PROMISE, balances.covered()));
-        for (String level : levels) {
+        findings.add(new Finding(Promise.CONSTANT_TOTAL, Balances.TOTAL_DEFINITION, total));
+        findings.add(
+                new Finding(Promise.NO_OVERDRAFT, Balances.COVERED_DEFINITION, balances.covered()));
+        for (Promise level : levels) {
             if (Isolation.MAP.has(level)) {
-                findings.add(new Finding(level, promise(level), verdictFromTotal(level, total)));
+                findings.add(new Finding(level, definition(level), verdictFromTotal(level, total)));
             }
         }
         return Lists.filter(
-                findings, finding -> levels.isEmpty() || levels.contains(finding.checker()));
+                findings, finding -> levels.isEmpty() || levels.contains(finding.subject()));
     }
 
-    private static Verdict verdictFromTotal(String level, Verdict total) {
+    private static Verdict verdictFromTotal(Promise level, Verdict total) {
         boolean keeps =
                 level.equals(KEEPS_TOTALS) || Isolation.MAP.implied(level).contains(KEEPS_TOTALS);
         return keeps && total.status() == Status.INVALID
@@ -141,7 +145,8 @@ public final class TransactionJudgement {
                         total.evidence())
                 : Verdict.unknown(
                         "Balances repeat, so a read does not say which transfers it saw; only "
-                                + Balances.TOTAL + " and " + Balances.COVERED + " can be judged.");
+                                + Promise.CONSTANT_TOTAL.key() + " and "
+                                + Promise.NO_OVERDRAFT.key() + " can be judged.");
     }
 
     /**
@@ -149,13 +154,13 @@ public final class TransactionJudgement {
      * bank.
      */
     public static List<Finding> deciding(
-            KnownOrder order, List<Finding> findings, List<String> asked) {
-        String level = order.realTime() ? USUAL : order.processes() ? UNTIMED : UNORDERED;
-        boolean usual = findings.stream().anyMatch(finding -> finding.checker().equals(level));
+            KnownOrder order, List<Finding> findings, List<Promise> asked) {
+        Promise level = order.realTime() ? USUAL : order.processes() ? UNTIMED : UNORDERED;
+        boolean usual = findings.stream().anyMatch(finding -> finding.subject().equals(level));
         return findings.stream()
                 .filter(finding ->
-                        !asked.isEmpty() || !usual || finding.checker().equals(level))
-                .sorted(Comparator.comparingInt(finding -> asked.indexOf(finding.checker())))
+                        !asked.isEmpty() || !usual || finding.subject().equals(level))
+                .sorted(Comparator.comparingInt(finding -> asked.indexOf(finding.subject())))
                 .toList();
     }
 }

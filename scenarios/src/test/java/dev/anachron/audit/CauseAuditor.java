@@ -72,7 +72,7 @@ record CauseAuditor(Judged judged, Finding finding) {
                                 DefaultTimeouts.refitted(fewer), judged.run().seed()))))
                 .get(0);
         return Stream.concat(other.findings().stream(), Limits.brokenIn(other).stream())
-                .filter(one -> one.checker().equals(finding.checker())
+                .filter(one -> one.subject().equals(finding.subject())
                         && one.verdict().status() == Verdict.Status.INVALID)
                 .findFirst();
     }

@@ -2,6 +2,7 @@ package dev.anachron.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
@@ -101,9 +102,10 @@ class ConsensusStoriesTest {
                 BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
         List<Claim> story = new Stories(judged)
                 .claims(Limits.brokenIn(judged).stream()
-                        .filter(one -> one.checker().equals(promise))
+                        .filter(one -> one.subject().key().equals(promise))
                         .findFirst()
-                        .orElseGet(() -> new Judged.Finding(promise, "", judged.verdict(promise))));
+                        .orElseGet(() -> new Judged.Finding(
+                                SubjectNames.parse(promise), "", judged.verdict(promise))));
         Narrator narrator = new Narrator(judged.dossier());
 
         assertThat(narrator.paragraph(Stream.concat(

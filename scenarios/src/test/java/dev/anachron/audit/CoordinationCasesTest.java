@@ -155,7 +155,7 @@ class CoordinationCasesTest {
 
     private static Finding finding(String subject, Judged judged) {
         return Stream.concat(judged.findings().stream(), Limits.brokenIn(judged).stream())
-                .filter(one -> one.checker().equals(subject))
+                .filter(one -> one.subject().key().equals(subject))
                 .findFirst()
                 .orElseThrow();
     }

@@ -84,7 +84,7 @@ class CopyCasesTest {
         Judged judged = judged(name);
         Judged.Finding finding = new Stories(judged)
                 .explained().stream()
-                        .filter(one -> one.checker().equals(subject))
+                        .filter(one -> one.subject().key().equals(subject))
                         .findFirst()
                         .orElseThrow();
         List<Claim> story = new Stories(judged).claims(finding);

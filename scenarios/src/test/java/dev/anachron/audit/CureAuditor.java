@@ -1,15 +1,17 @@
 package dev.anachron.audit;
 
 import dev.anachron.answer.VariantHeadline;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.contrast.ComparedSubject;
 import dev.anachron.report.contrast.Failure;
 import dev.anachron.report.measure.LongestOutage;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Promise;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,26 +36,26 @@ public record CureAuditor(Report report, Audits audits) {
                     LongestOutage.isLong(cure)
                             && card.but()
                                     .contains(MeasureSentences.number(
-                                            Findings.number(cure, "unavailable-for"), "ms")));
+                                            Findings.number(cure, Measures.OUTAGE), "ms")));
         }
         if (card.good() && card.but().isEmpty()) {
             audits.expect(
                     "cure, free",
                     told,
-                    !(Findings.number(cure, "lost-writes") > 0
-                                    && Findings.is(cure, Known.DURABILITY, Status.INVALID))
+                    !(Findings.number(cure, Measures.LOST_WRITES) > 0
+                                    && Findings.is(cure, Promise.DURABILITY, Status.INVALID))
                             && (!LongestOutage.isLong(cure)
                                     || ComparedSubject.shown(report, cure)
                                             .subject()
                                             .whole()
-                                            .isOfAvailability()));
+                                            .isIn(Family.AVAILABILITY)));
         }
         Matcher stale = STALE.matcher(card.but());
         if (stale.find()) {
             audits.expect(
                     "cure, stale reads",
                     told,
-                    Findings.number(cure, "stale-reads")
+                    Findings.number(cure, Measures.STALE_READS)
                             == Long.parseLong(stale.group(1).replace(",", "")));
         }
     }

@@ -3,6 +3,7 @@ package dev.anachron.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Brief;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.cli.Ran;
@@ -145,8 +146,8 @@ class RightAnswersTest {
     }
 
     private static String answer(Judged judged, String subject) {
-        if (judged.measures().stream().anyMatch(one -> one.measure().equals(subject))) {
-            Measured measured = judged.measured(subject);
+        if (judged.measures().stream().anyMatch(one -> one.measure().key().equals(subject))) {
+            Measured measured = judged.measured(SubjectNames.parse(subject));
             return Judgement.number(measured.value(), measured.unit());
         }
         Verdict verdict = judged.verdict(subject);
@@ -155,7 +156,7 @@ class RightAnswersTest {
 
     private static Finding finding(Judged judged, String promise) {
         return judged.findings().stream()
-                .filter(finding -> finding.checker().equals(promise))
+                .filter(finding -> finding.subject().key().equals(promise))
                 .findFirst()
                 .orElseThrow();
     }

@@ -365,7 +365,7 @@ class StoriesAreTrueTest {
         assertThat(wrong).isEmpty();
         Finding finding = new Stories(judged)
                 .explained().stream()
-                        .filter(one -> one.checker().equals(subject))
+                        .filter(one -> one.subject().key().equals(subject))
                         .findFirst()
                         .orElseThrow();
         assertThat(new Stories(judged)
@@ -544,8 +544,8 @@ class StoriesAreTrueTest {
                 .explained().stream()
                         .filter(finding -> !new Stories(told).claims(finding).isEmpty())
                         .toList();
-        findings.forEach(finding ->
-                audit(name + ", " + variant.name() + ", " + finding.checker(), told, finding));
+        findings.forEach(finding -> audit(
+                name + ", " + variant.name() + ", " + finding.subject().key(), told, finding));
         if (!findings.isEmpty()) {
             runs++;
             protocols.merge(variant.setup().cluster().protocol().name(), 1, Integer::sum);

@@ -3,12 +3,13 @@ package dev.anachron.audit;
 import dev.anachron.answer.ResultSentences;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Subject;
 
 import java.util.List;
 import java.util.regex.Matcher;
@@ -28,9 +29,9 @@ record SumAuditor(Judged judged, Audits audits) {
                 .anyMatch(one -> !one.isRead() && !(one.command() instanceof Command.Add))) {
             return;
         }
-        for (String measure : List.of("surplus-additions", "lost-additions")) {
+        for (Measure measure : List.of(Measures.SURPLUS_ADDITIONS, Measures.LOST_ADDITIONS)) {
             if (Findings.number(judged, measure) > 0) {
-                audit(ResultSentences.clause(judged, Subject.named(measure)), counters);
+                audit(ResultSentences.clause(judged, measure), counters);
             }
         }
     }

@@ -2,7 +2,7 @@ package dev.anachron.cli;
 
 import dev.anachron.answer.Answer.Part;
 import dev.anachron.answer.VariantHeadline;
-import dev.anachron.check.words.PromiseNouns;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.page.PageView;
 import dev.anachron.page.VariantView;
 import dev.anachron.page.VariantView.MeasureView;
@@ -70,7 +70,7 @@ final class Agreement {
                 .filter(one -> one.row().mark().wrong())
                 .limit(1)
                 .flatMap(one -> one.verdicts().stream())
-                .anyMatch(one -> PromiseNouns.of(one.name()).equals(promise)
+                .anyMatch(one -> SubjectNames.parse(one.name()).noun().equals(promise)
                         && one.badge().style().equals("bad"));
     }
 

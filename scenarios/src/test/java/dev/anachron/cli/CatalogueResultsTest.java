@@ -7,7 +7,6 @@ import dev.anachron.Sample;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.cli.run.LongTranscript;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.Simulation;
@@ -28,6 +27,7 @@ import dev.anachron.run.blame.Blaming;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.subject.Trait;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -109,7 +109,7 @@ class CatalogueResultsTest {
                 numbers.add(row + numbers(judged));
             }
             // FaultsMatterTest covers the faults that are there for an outage.
-            if (!Waits.isAbout(scenario.told().about()) && needsNoFault(variants)) {
+            if (!scenario.told().about().has(Trait.OF_WAITS) && needsNoFault(variants)) {
                 withoutCause.add(name);
             }
         }
@@ -223,7 +223,7 @@ class CatalogueResultsTest {
     private static String promises(Judged judged, Predicate<Verdict> which) {
         String names = judged.findings().stream()
                 .filter(finding -> which.test(finding.verdict()))
-                .map(Judged.Finding::checker)
+                .map(finding -> finding.subject().key())
                 .collect(Collectors.joining(" "));
         return names.isEmpty() ? "-" : names;
     }
@@ -231,8 +231,8 @@ class CatalogueResultsTest {
     private static String numbers(Judged judged) {
         return judged.measures().stream()
                 .filter(one -> !Double.isNaN(one.value())
-                        && !FURTHER_STATISTIC.matcher(one.measure()).matches())
-                .map(one -> one.measure() + "="
+                        && !FURTHER_STATISTIC.matcher(one.measure().key()).matches())
+                .map(one -> one.measure().key() + "="
                         + (Double.isFinite(one.value())
                                 ? Digits.text(one.value(), 3)
                                 : one.value()))

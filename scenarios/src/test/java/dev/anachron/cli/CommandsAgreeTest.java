@@ -3,7 +3,7 @@ package dev.anachron.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Sample;
-import dev.anachron.check.words.PromiseNouns;
+import dev.anachron.check.SubjectNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class CommandsAgreeTest {
                         .split("```yaml\n", -1)[1]
                         .split("```", -1)[0]);
         String inPlainRun = "but violated in a plain run: " + promise;
-        String noun = PromiseNouns.of(promise);
+        String noun = SubjectNames.parse(promise).noun();
         assertThat(said("run " + scenario + " --no-report --out ~run"))
                 .containsPattern("Violated: [^.]*" + noun);
         assertThat(said("sweep " + scenario + " --seeds 1..3 --out ~sweep"))

@@ -12,7 +12,8 @@ import dev.anachron.histories.file.StoredTransactions;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.result.DamagedResultException;
-import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.AskedPromises;
+import dev.anachron.run.ModelJudgement;
 import dev.anachron.run.TransactionJudgement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,9 +97,9 @@ public final class OneJudge {
             assertThat(finding.verdict().status().text())
                     .as(
                             "%s in %s: %s",
-                            finding.checker(), file, finding.verdict().reason())
+                            finding.subject().key(), file, finding.verdict().reason())
                     .isEqualTo(variant.path("verdicts")
-                            .path(finding.checker())
+                            .path(finding.subject().key())
                             .path("verdict")
                             .stringValue());
         }
@@ -107,12 +108,12 @@ public final class OneJudge {
     private static SortedMap<String, String> checked(Path file, boolean untested)
             throws IllFormedHistoryException {
         SortedMap<String, String> checked = new TreeMap<>();
-        HistoryJudgement.of(
-                        HistoryFile.read(file, HistoryFile.As.IT_SAYS).history(), List.of(), null)
+        new ModelJudgement(HistoryFile.read(file, HistoryFile.As.IT_SAYS).history(), null)
+                .findings(AskedPromises.ALL)
                 .forEach(finding -> {
                     Verdict verdict = finding.verdict();
                     checked.put(
-                            finding.checker(),
+                            finding.subject().key(),
                             word(verdict.status().text(), !untested || verdict.tested()));
                 });
         return checked;

@@ -3,14 +3,13 @@ package dev.anachron.cli;
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.Room;
 import dev.anachron.answer.RunTable;
-import dev.anachron.check.words.PromiseNouns;
+import dev.anachron.check.Measures;
 import dev.anachron.cli.run.ShortTranscript;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.ResultTables;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.content.Report;
+import dev.anachron.subject.Subject;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -52,13 +51,12 @@ final class Screen {
 
     /** A column has the name of its promise, which may be hyphenated, and a sentence the noun. */
     private static boolean isShown(Outcome outcome, Subject harm, String text) {
-        String name = harm.key();
-        if (outcome.promises().containsKey(name)) {
-            return text.contains(PromiseNouns.of(name))
-                    || text.contains(name.replace("linearizable", "izable"));
+        if (outcome.promises().containsKey(harm)) {
+            return text.contains(harm.noun())
+                    || text.contains(harm.key().replace("linearizable", "izable"));
         }
         // The table of requests has stale reads as shares of each phase.
-        return (harm.is(Known.STALE_READS) && STALE.matcher(text).find())
+        return (harm.is(Measures.STALE_READS) && STALE.matcher(text).find())
                 || Pattern.compile("(?<![\\d.,])"
                                 + Pattern.quote(outcome.number(harm).text()) + "(?!\\d)")
                         .matcher(text)

@@ -2,11 +2,10 @@ package dev.anachron.docs;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
-import dev.anachron.check.measure.BehindFor;
-import dev.anachron.check.measure.DivergedFor;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ReadPolicies;
 import dev.anachron.fault.FaultKind;
@@ -81,13 +80,13 @@ class CatalogueReferenceTest {
         table("## Where a client's reads go (`routing`)", "routing", "meaning");
         ReadPolicies.ALL.forEach(policy -> row(policy.name(), policy.summary()));
         table("## Promises (`holds` or `violated`)", "name", "promise");
-        Checkers.GENERAL.forEach(checker -> row(checker.name(), checker.promise()));
+        Checkers.GENERAL.forEach(this::promise);
         table("## Promises about transactions", "name", "promise");
-        Checkers.OF_TRANSACTIONS.forEach(checker -> row(checker.name(), checker.promise()));
+        Checkers.OF_TRANSACTIONS.forEach(this::promise);
         table("## Promises about coordination services", "name", "promise");
-        Checkers.OF_COORDINATION.forEach(checker -> row(checker.name(), checker.promise()));
+        Checkers.OF_COORDINATION.forEach(this::promise);
         table("## Promises of workloads", "name", "promise");
-        Checkers.OF_WORKLOADS.forEach(checker -> row(checker.name(), checker.promise()));
+        Checkers.OF_WORKLOADS.forEach(this::promise);
         table("## Numbers (compared, for example `\"> 0\"`)", "name", "meaning");
         numbers()
                 .forEach((meaning, names) ->
@@ -107,9 +106,10 @@ class CatalogueReferenceTest {
     private static Map<String, List<String>> numbers() {
         Map<String, List<String>> numbers = new LinkedHashMap<>();
         for (Measure measure : Measures.with(
-                Measures.ALL, Stream.of(BehindFor.NAME, DivergedFor.NAME, "ok-fraction"))) {
+                Measures.ALL,
+                Stream.of(Measures.BEHIND_FOR, Measures.DIVERGED_FOR, Measures.OK_FRACTION))) {
             Matcher which = WHICH.matcher(measure.summary());
-            boolean one = STATISTIC.matcher(measure.name()).matches() && which.matches();
+            boolean one = STATISTIC.matcher(measure.key()).matches() && which.matches();
             String meaning = (one ? "Of the " + which.group(1) : measure.summary())
                     .replace(", in milliseconds", "")
                     .replace(" (nearest rank)", "")
@@ -120,9 +120,13 @@ class CatalogueReferenceTest {
                             "the version committed last|one of the \\d+ versions committed last",
                             "one of this many versions committed last");
             String unit = measure.unit().isEmpty() ? "" : " In " + measure.unit() + ".";
-            numbers.computeIfAbsent(meaning + unit, same -> new ArrayList<>()).add(measure.name());
+            numbers.computeIfAbsent(meaning + unit, same -> new ArrayList<>()).add(measure.key());
         }
         return numbers;
+    }
+
+    private void promise(Checker checker) {
+        row(checker.promise().key(), checker.definition());
     }
 
     private void protocol(Protocol protocol) {

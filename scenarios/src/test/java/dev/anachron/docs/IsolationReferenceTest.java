@@ -2,6 +2,7 @@ package dev.anachron.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.engine.Simulation;
@@ -12,6 +13,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.subject.Subject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -187,7 +189,8 @@ class IsolationReferenceTest {
             Judged judged = judged(anomaly, nodes, level.getKey());
             boolean happens = judged.verdict(anomaly.forbidden).status() == Status.INVALID;
             boolean forbidden = level.getValue().equals(anomaly.forbidden)
-                    || Isolation.MAP.implied(level.getValue()).contains(anomaly.forbidden);
+                    || Subject.keys(Isolation.MAP.implied(SubjectNames.parse(level.getValue())))
+                            .contains(anomaly.forbidden);
             assertThat(happens && forbidden)
                     .as("%s happens at %s with nodes: %s", anomaly.name, level.getKey(), nodes)
                     .isFalse();

@@ -2,7 +2,6 @@ package dev.anachron.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.spi.FailureMode;
@@ -76,7 +75,9 @@ class PromisesReferenceTest {
         assertThat(Protocols.ALL.stream()
                         .flatMap(protocol -> protocol.promises().stream())
                         .flatMap(kept -> kept.promises().stream()))
-                .isSubsetOf(Checkers.all().stream().map(Checker::name).toList());
+                .isSubsetOf(Checkers.all().stream()
+                        .map(checker -> checker.promise().key())
+                        .toList());
     }
 
     private static String row(Protocol protocol, KeptPromises kept) {

@@ -1,5 +1,6 @@
 package dev.anachron.generated;
 
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.histories.IllFormedHistoryException;
@@ -8,8 +9,11 @@ import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.histories.file.Rereadable;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.AskedPromises;
+import dev.anachron.run.ModelJudgement;
 import dev.anachron.run.TransactionJudgement;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +34,7 @@ final class ClientsViewJudge implements Judge {
     @Override
     public void judge(Result result, Findings findings) {
         for (Finding alone : alone(result, findings)) {
-            String model = alone.checker();
+            String model = alone.subject().key();
             Status status = alone.verdict().status();
             if (status == Status.INVALID && result.is(model, Status.VALID)) {
                 findings.defect(
@@ -47,18 +51,21 @@ final class ClientsViewJudge implements Judge {
 
     /** Whether the model is one of those, or implies one that the store broke. */
     static boolean isShownByVersions(String model, Result result) {
-        return !model.equals("linearizable")
-                && Lattice.has(model)
+        Subject promise = SubjectNames.parse(model);
+        return promise != Promise.LINEARIZABLE
+                && Lattice.has(promise)
                 && BY_VERSIONS.stream()
                         .anyMatch(weaker -> result.is(weaker, Status.INVALID)
                                 && (weaker.equals(model)
-                                        || Lattice.implied(model).contains(weaker)));
+                                        || Subject.keys(Lattice.implied(promise))
+                                                .contains(weaker)));
     }
 
     private static List<Finding> alone(Result result, Findings findings) {
         if (!result.transactions()) {
-            return HistoryJudgement.of(
-                    ClientsView.withoutVersions(result.run().history()), List.of(), Judges.BUDGET);
+            return new ModelJudgement(
+                            ClientsView.withoutVersions(result.run().history()), Judges.BUDGET)
+                    .findings(AskedPromises.ALL);
         }
         if (!ValuesJudge.startsAlike(result)
                 || !ClientsView.tellsAll(result)

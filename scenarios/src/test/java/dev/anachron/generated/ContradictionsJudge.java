@@ -8,6 +8,7 @@ import dev.anachron.picture.view.chart.availability.AvailabilityChart;
 import dev.anachron.picture.view.chart.staleness.StalenessChart;
 import dev.anachron.report.Judged;
 import dev.anachron.report.story.Stories;
+import dev.anachron.subject.Promise;
 
 /** Verdicts, numbers, stories and the titles of charts agree with each other. */
 final class ContradictionsJudge implements Judge {
@@ -25,7 +26,7 @@ final class ContradictionsJudge implements Judge {
             new Stories(judged)
                     .explained().stream()
                             .filter(finding -> !result.transactions()
-                                    || finding.checker().equals("durability"))
+                                    || finding.subject() == Promise.DURABILITY)
                             .flatMap(finding -> new Stories(judged).claims(finding).stream())
                             .forEach(claim -> compare(claim, judged, findings));
             charts(judged, findings);

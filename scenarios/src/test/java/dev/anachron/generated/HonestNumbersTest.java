@@ -11,8 +11,8 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.measure.OperationLatency;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
@@ -20,6 +20,8 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,8 +38,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Three properties of all measures, on generated scenarios. {@code -Danachron.numbers=2000} tries more of them. */
 @Tag("long")
 class HonestNumbersTest {
-    private static final List<Measure> MEASURES =
-            Measures.with(Measures.ALL, Stream.of("ok-fraction", "behind-for", "diverged-for"));
+    private static final List<Measure> MEASURES = Measures.with(
+            Measures.ALL,
+            Stream.of(Measures.OK_FRACTION, Measures.BEHIND_FOR, Measures.DIVERGED_FOR));
 
     /** A time is much worse if it doubles, and grows by more than the least deadline. */
     private static final double SLACK_MILLIS = 150;
@@ -55,7 +58,7 @@ class HonestNumbersTest {
 
     private static SortedMap<String, Measurement> measured(Dossier run) {
         SortedMap<String, Measurement> all = new TreeMap<>();
-        MEASURES.forEach(one -> all.put(one.name(), one.measurement(run)));
+        MEASURES.forEach(one -> all.put(one.key(), one.measurement(run)));
         return all;
     }
 
@@ -123,10 +126,11 @@ class HonestNumbersTest {
         List<String> flattering = new ArrayList<>();
         measured(longer).forEach((name, later) -> {
             Measurement sooner = Objects.requireNonNull(shorter.get(name));
-            if ((Waits.isLatency(name) || name.equals("unavailable-for"))
+            Subject measure = SubjectNames.parse(name);
+            if ((measure.isIn(Family.LATENCY) || measure.equals(Measures.OUTAGE))
                     && !sooner.atLeast()
                     && later.value() > 2 * sooner.value() + SLACK_MILLIS
-                    && hadWaitedLong(cut, name, sooner)) {
+                    && hadWaitedLong(cut, measure, sooner)) {
                 flattering.add(name + ": " + sooner.value() + ", later " + later.value());
             }
         });
@@ -142,17 +146,17 @@ class HonestNumbersTest {
     }
 
     /** No run can foresee the fate of a request that is merely under way, so one must already have waited twice the number. */
-    private static boolean hadWaitedLong(Run cut, String name, Measurement sooner) {
+    private static boolean hadWaitedLong(Run cut, Subject measure, Measurement sooner) {
         return cut.history().operations().stream()
                 .anyMatch(one -> one.returnedNanos() == SimTime.NEVER
-                        && OperationLatency.named(name)
+                        && OperationLatency.of(measure)
                                 .map(latency -> latency.reads() == one.isRead())
                                 .orElse(true)
                         && SimTime.toMillis(cut.simulatedNanos()
                                         - one.invokedNanos()
                                         - ownPausesNanos(one))
                                 > 2 * sooner.value()
-                                        + (Waits.isLatency(name)
+                                        + (measure.isIn(Family.LATENCY)
                                                 ? SLACK_MILLIS
                                                 : SimTime.toMillis(ClientDeadline.nanos(
                                                         one,

@@ -192,9 +192,10 @@ class LawsTest {
                 Judges.BUDGET, new Simulated(lastVariant(scenario), run(scenario)));
         return Stream.concat(
                         judged.findings().stream()
-                                .map(one -> one.checker() + ": " + one.status()
+                                .map(one -> one.subject().key() + ": " + one.status()
                                         + (one.verdict().tested() ? "" : ", untested")),
-                        judged.measures().stream().map(one -> one.measure() + ": " + one.result()))
+                        judged.measures().stream()
+                                .map(one -> one.measure().key() + ": " + one.result()))
                 .toList();
     }
 

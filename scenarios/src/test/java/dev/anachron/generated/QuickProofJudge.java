@@ -5,6 +5,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.order.inference.SeenInOrder;
 import dev.anachron.generated.Findings.Count;
+import dev.anachron.subject.Promise;
 
 import java.util.stream.Stream;
 
@@ -18,7 +19,8 @@ final class QuickProofJudge implements Judge {
             return;
         }
         findings.count(Count.QUICK_PROOF);
-        Stream.concat(Stream.of("sequential"), Lattice.implied("sequential").stream())
+        Stream.concat(Stream.of(Promise.SEQUENTIAL), Lattice.implied(Promise.SEQUENTIAL).stream())
+                .map(Promise::key)
                 .filter(model -> result.is(model, Status.INVALID))
                 .forEach(model ->
                         findings.defect("the quick proof hides " + model, result.reason(model)));

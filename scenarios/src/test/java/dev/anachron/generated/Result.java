@@ -84,7 +84,7 @@ record Result(Document document, Loaded loaded, Judged judged) {
     /** A measure of another run, or of a part of this one. */
     static double measure(String name, Dossier run) {
         return Measures.ALL.stream()
-                .filter(one -> one.name().equals(name))
+                .filter(one -> one.key().equals(name))
                 .findFirst()
                 .orElseThrow()
                 .measure(run);
@@ -94,7 +94,7 @@ record Result(Document document, Loaded loaded, Judged judged) {
     @Nullable
     Verdict verdict(String promise) {
         return judged.findings().stream()
-                .filter(finding -> finding.checker().equals(promise))
+                .filter(finding -> finding.subject().key().equals(promise))
                 .map(Judged.Finding::verdict)
                 .findFirst()
                 .orElse(null);

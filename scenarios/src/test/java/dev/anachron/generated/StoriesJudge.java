@@ -7,7 +7,8 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.lost.NothingLost;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.AskedPromises;
+import dev.anachron.run.ModelJudgement;
 import dev.anachron.trace.CriticalPaths;
 
 import java.util.ArrayList;
@@ -92,7 +93,8 @@ final class StoriesJudge implements Judge {
     private static List<Object> results(History history) {
         List<Object> all = new ArrayList<>();
         Dossier run = Dossier.ofClients(history);
-        HistoryJudgement.of(history, List.of(), Judges.BUDGET)
+        new ModelJudgement(history, Judges.BUDGET)
+                .findings(AskedPromises.ALL)
                 .forEach(one -> all.add(one.verdict().status()));
         all.add(NothingLost.BY_FINAL_READS.judge(run).status());
         Stream.of("lost-writes", "lost-items", "lost-additions")

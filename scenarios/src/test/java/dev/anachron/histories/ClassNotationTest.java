@@ -14,8 +14,10 @@ import dev.anachron.page.HistoryView;
 import dev.anachron.page.PageView;
 import dev.anachron.picture.model.Text;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.AskedPromises;
 import dev.anachron.run.FileReport;
 import dev.anachron.run.HistoryJudgement;
+import dev.anachron.subject.Promise;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,14 +74,15 @@ class ClassNotationTest {
     private List<String> verdicts(String text) throws Exception {
         ReadHistory read = HistoryFile.read(
                 Files.writeString(folder.resolve("h.txt"), text), HistoryFile.As.IT_SAYS);
-        List<Finding> findings = HistoryJudgement.of(read, List.of(), null);
-        Predicate<String> held = model -> findings.stream()
-                .anyMatch(
-                        one -> one.checker().equals(model) && one.status() == Verdict.Status.VALID);
+        List<Finding> findings = HistoryJudgement.of(read, AskedPromises.ALL, null);
+        Predicate<Promise> held = model -> findings.stream()
+                .anyMatch(one -> one.subject() == model && one.status() == Verdict.Status.VALID);
         assertThat(SerialOrder.of(read.history(), held).isPresent())
                 .as(text)
-                .isEqualTo(held.test("sequential"));
-        return findings.stream().map(one -> one.checker() + " " + one.status()).toList();
+                .isEqualTo(held.test(Promise.SEQUENTIAL));
+        return findings.stream()
+                .map(one -> one.subject().key() + " " + one.status())
+                .toList();
     }
 
     @Test
@@ -374,7 +377,8 @@ class ClassNotationTest {
                         "Why sequential consistency is violated: ");
 
         ReadHistory read = HistoryFile.read(folder.resolve("h.txt"), HistoryFile.As.IT_SAYS);
-        List<Finding> asked = HistoryJudgement.of(read, List.of("sequential", "causal"), null);
+        List<Finding> asked = HistoryJudgement.of(
+                read, AskedPromises.only(Promise.SEQUENTIAL, Promise.CAUSAL), null);
         PageView page = HistoryView.of(FileReport.of(read, List.of(), Operation::textWithoutClient)
                 .with("h", asked, asked, "", ""));
         assertThat(FirstPicture.slide(page).drawing().texts())
@@ -406,7 +410,8 @@ class ClassNotationTest {
         ReadHistory read = HistoryFile.read(
                 Files.writeString(folder.resolve("h.txt"), "A: W(X)1 R(x)0"),
                 HistoryFile.As.IT_SAYS);
-        List<Finding> asked = HistoryJudgement.of(read, List.of("linearizable"), null);
+        List<Finding> asked =
+                HistoryJudgement.of(read, AskedPromises.only(Promise.LINEARIZABLE), null);
         PageView page = HistoryView.of(FileReport.of(read, List.of(), Operation::textWithoutClient)
                 .with("h", asked, asked, "", ""));
         assertThat(FirstPicture.slide(page).drawing().texts().stream()

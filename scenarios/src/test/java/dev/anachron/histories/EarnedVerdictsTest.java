@@ -8,7 +8,8 @@ import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.histories.file.Rereadable;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.AskedPromises;
+import dev.anachron.run.ModelJudgement;
 import dev.anachron.run.TransactionJudgement;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ class EarnedVerdictsTest {
             }
         }
         Verdict verdict = judged(Files.write(folder.resolve("history.edn"), events)).stream()
-                .filter(finding -> finding.checker().equals(level))
+                .filter(finding -> finding.subject().key().equals(level))
                 .findFirst()
                 .orElseThrow()
                 .verdict();
@@ -78,8 +79,9 @@ class EarnedVerdictsTest {
         ReadTransactions read = TransactionFile.read(
                 new Rereadable(file), HistoryFile.As.IT_SAYS, null, TransactionFile.Single.NONE);
         return read == null
-                ? HistoryJudgement.of(
-                        HistoryFile.read(file, HistoryFile.As.IT_SAYS).history(), List.of(), BUDGET)
+                ? new ModelJudgement(
+                                HistoryFile.read(file, HistoryFile.As.IT_SAYS).history(), BUDGET)
+                        .findings(AskedPromises.ALL)
                 : TransactionJudgement.of(read.transactions(), List.of(), BUDGET);
     }
 }

@@ -8,7 +8,9 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.file.JepsenFolder;
 import dev.anachron.history.History;
-import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.AskedPromises;
+import dev.anachron.run.ModelJudgement;
+import dev.anachron.subject.Promise;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +71,8 @@ class HistoriesTest {
     }
 
     private static Status linearizable(ReadHistory read) {
-        return HistoryJudgement.of(read.history(), List.of("linearizable"), null)
+        return new ModelJudgement(read.history(), null)
+                .findings(AskedPromises.only(Promise.LINEARIZABLE))
                 .get(0)
                 .verdict()
                 .status();

@@ -8,6 +8,7 @@ import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.histories.file.Rereadable;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.AskedPromises;
 import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.TransactionJudgement;
 import java.nio.file.Files;
@@ -100,6 +101,6 @@ class OmittedOrderTest {
         return read != null
                 ? TransactionJudgement.of(read, List.of(), null)
                 : HistoryJudgement.of(
-                        HistoryFile.read(file, HistoryFile.As.IT_SAYS), List.of(), null);
+                        HistoryFile.read(file, HistoryFile.As.IT_SAYS), AskedPromises.ALL, null);
     }
 }

@@ -11,7 +11,8 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.AskedPromises;
+import dev.anachron.run.ModelJudgement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -83,8 +84,9 @@ class QueueOracleTest {
     private Map<String, Status> compared(List<Part> parts, String kind) {
         List<Operation> operations = parts.stream().map(Part::operation).toList();
         Map<String, Status> verdicts = new TreeMap<>();
-        HistoryJudgement.of(new History(operations), List.of(), null)
-                .forEach(finding -> verdicts.put(finding.checker(), finding.status()));
+        new ModelJudgement(new History(operations), null)
+                .findings(AskedPromises.ALL)
+                .forEach(finding -> verdicts.put(finding.subject().key(), finding.status()));
         BiPredicate<Part, Part> ofClient = (first, second) -> first.call == second.call
                 ? isEmpty(second.operation) && !isEmpty(first.operation)
                 : first.call < second.call

@@ -27,6 +27,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Routed;
 import dev.anachron.spi.SessionMessage;
+import dev.anachron.subject.Subject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,7 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("brief")
 class WallsTest {
     private static final String[] SIM_CORE = packages(
-            "base guest spi protocol network storage history trace client workload fault check scenario"
+            "base guest spi subject protocol network storage history trace client workload fault check scenario"
                     + " step observation engine explain");
     private static final String[] REPORTS = packages(
             "codec report comparison picture player answer page store result export sweep");
@@ -86,21 +87,22 @@ class WallsTest {
                 "base,     nothing",
                 "guest,    nothing",
                 "spi,      base",
+                "subject,  base spi",
                 "protocol, base spi",
                 "host,     base spi rewrite",
                 "network,  base spi",
                 "storage,  base",
                 "history,  base",
-                "trace,    base spi",
+                "trace,    base spi subject",
                 "client,   base spi history workload",
                 "workload, base spi history",
                 "fault,    base network storage spi trace",
-                "check,    base history trace spi",
-                "explain,  base history trace spi check",
-                "scenario, base spi network client workload fault storage",
+                "check,    base history trace spi subject",
+                "explain,  base history trace spi subject check",
+                "scenario, base spi subject network client workload fault storage",
                 "step,     base spi fault trace scenario",
                 "observation, base spi fault history trace",
-                "engine,   base spi network storage client workload fault history trace scenario step observation",
+                "engine,   base spi subject network storage client workload fault history trace scenario step observation",
             })
     void aFloorSeesOnlyWhatIsBelow(String floor, @Nullable String seen) {
         List<String> allowed = new ArrayList<>(GROUND);
@@ -158,8 +160,9 @@ class WallsTest {
         assertNoDependency(
                 resideInAnyPackage(packages("page")),
                 resideInAnyPackage(packages("explain.text"))
-                        .or(nameMatching(
-                                ".*\\.(Harm|LongestOutage|MeasureSentences|PromiseWords)")));
+                        .or(nameMatching(".*\\.(Harm|Gravity|LongestOutage|MeasureSentences)")));
+        assertThat(subjectMethodsUsedBy("page"))
+                .doesNotContain("kept", "broken", "clause", "gravity");
         assertThat(HOUSE.that(resideInAnyPackage(packages("page answer picture"))).stream()
                         .flatMap(one -> one.getCodeUnitAccessesFromSelf().stream())
                         .map(access -> access.getTarget().getFullName()))
@@ -173,7 +176,21 @@ class WallsTest {
         assertNoDependency(
                 resideInAnyPackage(packages("sweep")),
                 resideInAnyPackage(packages("check.words explain"))
-                        .or(nameMatching(".*\\.(Counts|Enumerations|Texts|LoadNotices)")));
+                        .or(nameMatching(
+                                ".*\\.(Counts|Enumerations|Texts|LoadNotices|MeasureWording)")));
+        assertThat(subjectMethodsUsedBy("sweep"))
+                .doesNotContain(
+                        "noun", "nouns", "label", "kept", "broken", "mark", "words", "clause");
+    }
+
+    /** Promises and measures carry their own words, so the rules about words name methods. */
+    private static List<String> subjectMethodsUsedBy(String floor) {
+        return HOUSE.that(resideInAnyPackage(packages(floor))).stream()
+                .flatMap(one -> one.getCodeUnitAccessesFromSelf().stream())
+                .filter(access -> access.getTargetOwner().isAssignableTo(Subject.class))
+                .map(access -> access.getTarget().getName())
+                .distinct()
+                .toList();
     }
 
     @Test

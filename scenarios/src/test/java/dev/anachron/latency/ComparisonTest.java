@@ -6,6 +6,7 @@ import dev.anachron.base.Digits;
 import dev.anachron.cli.Ran;
 import dev.anachron.load.Source;
 import dev.anachron.search.sweep.Experiment;
+import dev.anachron.subject.Promise;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Summary;
 import java.io.IOException;
@@ -151,7 +152,7 @@ class ComparisonTest {
         Estimate chance = summary.curves().answer().estimates().get(0);
 
         assertThat(chance.amount().value()).isStrictlyBetween(0.0, 50.0);
-        assertThat(Objects.requireNonNull(chance.tally().violated().get("linearizable"))
+        assertThat(Objects.requireNonNull(chance.tally().violated().get(Promise.LINEARIZABLE))
                         .first())
                 .noneMatch(run -> run.replay().equals(chance.typical()));
     }

@@ -2,6 +2,8 @@ package dev.anachron.latency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.Row;
@@ -11,9 +13,8 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.sweep.SweepCharts;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.search.sweep.Experiment;
+import dev.anachron.subject.Promise;
 import dev.anachron.sweep.Summary;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,7 +91,7 @@ class CurveNumbersTest {
 
     private static List<Double> column(Summary summary, String measure) {
         return summary.tables().outcomes().stream()
-                .map(outcome -> outcome.number(Subject.named(measure)).value())
+                .map(outcome -> outcome.number(SubjectNames.parse(measure)).value())
                 .toList();
     }
 
@@ -167,11 +168,11 @@ class CurveNumbersTest {
 
         List<String> expected = new ArrayList<>();
         for (Outcome outcome : summary.tables().outcomes()) {
-            double stale = outcome.number(Known.STALE_SHARE).value();
+            double stale = outcome.number(Measures.STALE_SHARE).value();
             expected.add(String.join(
                     ", ",
                     Stream.of(
-                                    outcome.number(Subject.named(about)).text(),
+                                    outcome.number(SubjectNames.parse(about)).text(),
                                     answered(summary, outcome, Row::reads, "reads"),
                                     answered(summary, outcome, Row::writes, "writes"),
                                     stale > 0 ? Row.percent(stale) + " stale" : "")
@@ -215,8 +216,8 @@ class CurveNumbersTest {
                 .anyMatch(percent -> percent > 0)
                 .isEqualTo(summary.tables().outcomes().stream()
                         .map(outcome -> 100
-                                * ((double) Objects.requireNonNull(
-                                                        outcome.promises().get("linearizable"))
+                                * ((double) Objects.requireNonNull(outcome.promises()
+                                                        .get(Promise.LINEARIZABLE))
                                                 .violated()
                                         / outcome.runs()))
                         .toList());
@@ -237,7 +238,7 @@ class CurveNumbersTest {
                 """)).run("e");
         Figure chart = chart(summary, SweepCharts.CURVE);
 
-        assertThat(summary.tallies().getFirst().mean("latency.read.p99")).isLessThan(300);
+        assertThat(summary.tallies().getFirst().mean(Measures.READ_P99)).isLessThan(300);
         assertThat(dots(chart).getFirst().at().x())
                 .isGreaterThan(dots(chart).getLast().at().x());
         assertThat(sideLabels(chart))

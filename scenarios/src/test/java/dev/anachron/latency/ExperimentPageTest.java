@@ -174,7 +174,7 @@ class ExperimentPageTest {
     @Test
     void everyMeasureHasWords() {
         assertThat(Measures.ALL)
-                .extracting(one -> SweepLabels.ofQuantity(one.name(), Map.of()))
+                .extracting(one -> SweepLabels.ofQuantity(one, Map.of()))
                 .noneMatch(words -> words.matches(".*[a-z][.-].*"));
     }
 }

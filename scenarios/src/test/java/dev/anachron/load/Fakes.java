@@ -4,6 +4,8 @@ import dev.anachron.base.Description;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.fault.Faults;
 import dev.anachron.load.section.Catalogues;
@@ -19,6 +21,8 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Promise;
 import dev.anachron.workload.Workloads;
 
 import java.io.IOException;
@@ -59,12 +63,12 @@ final class Fakes {
             List.of(new LockProtocol(), new PrimaryBackupProtocol(), QUORUM, RAFT),
             Workloads.ALL,
             Faults.ALL,
-            Stream.of("linearizable", "election-safety", "monotonic-reads")
+            Stream.of(Promise.LINEARIZABLE, Promise.ELECTION_SAFETY, Promise.MONOTONIC_READS)
                     .<Checker>map(FakeChecker::new)
                     .toList(),
             List.of(
-                    new FakeMeasure("stale-reads", ""),
-                    new FakeMeasure("staleness.p99", "ms"),
+                    Measures.STALE_READS,
+                    Measures.named("staleness.p99").orElseThrow(),
                     new FakeMeasure("availability", "%"),
                     new FakeMeasure("messages", "per operation")));
 
@@ -155,9 +159,9 @@ final class Fakes {
         }
     }
 
-    private record FakeChecker(String name) implements Checker {
+    private record FakeChecker(Promise promise) implements Checker {
         @Override
-        public String promise() {
+        public String definition() {
             return "";
         }
 
@@ -167,7 +171,17 @@ final class Fakes {
         }
     }
 
-    private record FakeMeasure(String name, String unit) implements Measure {
+    private record FakeMeasure(String key, String unit) implements Measure {
+        @Override
+        public MeasureWording words() {
+            return MeasureWording.amount(key);
+        }
+
+        @Override
+        public Family family() {
+            return Family.NONE;
+        }
+
         @Override
         public String summary() {
             return "";

@@ -6,6 +6,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ClientSettings.Pace;
 import dev.anachron.client.Guarantee;
@@ -32,6 +33,7 @@ import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Settings;
+import dev.anachron.subject.Promise;
 import dev.anachron.workload.register.RegisterWorkload;
 import java.util.List;
 import java.util.Map;
@@ -96,10 +98,14 @@ class GoodScenarioTest {
         Variant base = scenario.variants().get(0);
         assertThat(base.expectations())
                 .containsExactly(
-                        new Expectation("linearizable", new Violated(), "linearizable: violated"),
-                        new Expectation("election-safety", new Holds(), "election-safety: holds"),
                         new Expectation(
-                                "stale-reads", new Compares(Relation.MORE, 0), "stale-reads: > 0"));
+                                Promise.LINEARIZABLE, new Violated(), "linearizable: violated"),
+                        new Expectation(
+                                Promise.ELECTION_SAFETY, new Holds(), "election-safety: holds"),
+                        new Expectation(
+                                Measures.STALE_READS,
+                                new Compares(Relation.MORE, 0),
+                                "stale-reads: > 0"));
         assertThat(base.changes()).isEmpty();
 
         Variant drift = scenario.variants().get(3);
@@ -111,8 +117,8 @@ class GoodScenarioTest {
                 .isEqualTo(Map.of(new NodeId("n1"), new ClockError(0, -200_000_000, 0)));
         // A variant's expectations take the place of all others.
         assertThat(drift.expectations())
-                .containsExactly(
-                        new Expectation("linearizable", new Violated(), "linearizable: violated"));
+                .containsExactly(new Expectation(
+                        Promise.LINEARIZABLE, new Violated(), "linearizable: violated"));
     }
 
     private static Settings settings(String reads) {

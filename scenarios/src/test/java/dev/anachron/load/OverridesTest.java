@@ -104,7 +104,7 @@ class OverridesTest {
     void namesWithDotsStandUnderExpect() throws InvalidScenarioException {
         assertThat(base("expect.staleness.p99=> 1.5s").expectations())
                 .last()
-                .returns("staleness.p99", expectation -> expectation.subject())
+                .returns("staleness.p99", expectation -> expectation.subject().key())
                 .returns(new Compares(Relation.MORE, 1500), expectation -> expectation.demand());
     }
 

@@ -3,6 +3,7 @@ package dev.anachron.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anachron.check.Measures;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Sentence.Blank;
 import dev.anachron.scenario.Sentence.Named;
@@ -53,7 +54,7 @@ class ToldTest {
     @Test
     void blanksAndQuestionsAreRead() throws Exception {
         Told told = told();
-        assertThat(told.about()).isEqualTo("stale-reads");
+        assertThat(told.about()).isEqualTo(Measures.STALE_READS);
         assertThat(told.answer())
                 .containsExactly(
                         FIRST,
@@ -82,7 +83,7 @@ class ToldTest {
         assertThat(told("local", "log"))
                 .isEqualTo(new Told(
                         List.of(FIRST),
-                        "stale-reads",
+                        Measures.STALE_READS,
                         List.of(OWN),
                         List.of(),
                         List.of(),

@@ -202,7 +202,7 @@ class EveryRemedyHelpsTest {
             String name = row.get(3);
             if (bound.equals("holds") || bound.equals("violated")) {
                 Verdict verdict = Checkers.GENERAL.stream()
-                        .filter(checker -> checker.name().equals(name))
+                        .filter(checker -> checker.promise().key().equals(name))
                         .findFirst()
                         .orElseThrow()
                         .check(run);

@@ -7,8 +7,8 @@ import dev.anachron.cli.scenario.ExampleSheet;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
 import dev.anachron.report.harm.Harm;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -107,7 +107,7 @@ class ExampleSheetTest {
                         Case.all(sheet("reads: lease", "partition: [", "user"))
                                 .get(0)
                                 .judged(1),
-                        Known.READ_YOUR_WRITES))
+                        Promise.READ_YOUR_WRITES))
                 .isTrue();
     }
 
@@ -115,8 +115,8 @@ class ExampleSheetTest {
     void theVariantsAreSafeAndCalm() throws Exception {
         List<Case> variants = Case.all(sheet("reads: lease", "partition: [") + "variants:\n"
                 + line("safe:") + line("calm:"));
-        assertThat(Harm.isKept(variants.get(0).judged(1), Known.LINEARIZABLE)).isFalse();
-        assertThat(Harm.isKept(variants.get(1).judged(1), Known.LINEARIZABLE)).isTrue();
+        assertThat(Harm.isKept(variants.get(0).judged(1), Promise.LINEARIZABLE)).isFalse();
+        assertThat(Harm.isKept(variants.get(1).judged(1), Promise.LINEARIZABLE)).isTrue();
         assertThat(variants.get(2).judged(1).measure("availability")).isEqualTo(1);
     }
 
@@ -126,7 +126,7 @@ class ExampleSheetTest {
                         Case.all(sheet("read-quorum: 1", "partition: [") + line("final-reads"))
                                 .get(0)
                                 .judged(1),
-                        Known.CONVERGENCE))
+                        Promise.CONVERGENCE))
                 .isTrue();
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForwardedRequestsTest {
     static Verdict verdict(String promise, Run run) {
         return Checkers.all().stream()
-                .filter(checker -> checker.name().equals(promise))
+                .filter(checker -> checker.promise().key().equals(promise))
                 .findFirst()
                 .orElseThrow()
                 .check(new Dossier(run.history(), run.trace()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
+import dev.anachron.subject.Promise;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,13 +127,13 @@ class KeptOrLostTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"state-machine-safety", "leader-completeness"})
-    void rulesOfConsensusJudgeAPrimaryOnlyOnRequest(String rule) throws Exception {
+    @CsvSource({"STATE_MACHINE_SAFETY", "LEADER_COMPLETENESS"})
+    void rulesOfConsensusJudgeAPrimaryOnlyOnRequest(Promise rule) throws Exception {
         Judged unasked = judged(FAILOVER);
         assertThat(unasked.verdicts()).doesNotContainKey(rule);
         assertThat(Judgement.asking(rule, unasked).verdict(rule).status())
                 .isEqualTo(Status.INVALID);
-        assertThat(judged(FAILOVER, "about=" + rule).verdict(rule).status())
+        assertThat(judged(FAILOVER, "about=" + rule.key()).verdict(rule).status())
                 .isEqualTo(Status.INVALID);
         assertThat(judged(FAILOVER, "cluster={ protocol: raft, nodes: 3 }").verdicts())
                 .containsKey(rule);

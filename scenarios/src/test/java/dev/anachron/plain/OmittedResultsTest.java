@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.Ran;
 import dev.anachron.report.Judged;
+import dev.anachron.subject.Promise;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class OmittedResultsTest {
                 Case.all(COUCHDB, "cluster.settings.versions=dotted").getFirst().judged(1);
 
         assertThat(judged.measure("lost-writes")).isZero();
-        assertThat(judged.verdicts()).containsKey("durability");
+        assertThat(judged.verdicts()).containsKey(Promise.DURABILITY);
     }
 
     @Test
@@ -51,8 +52,8 @@ class OmittedResultsTest {
                 Case.all(BANK.replace("SYSTEM", "cockroachdb")).getFirst().judged(1);
 
         assertThat(judged.verdicts())
-                .containsKey("serializable")
-                .doesNotContainKey("strict-serializable");
+                .containsKey(Promise.SERIALIZABLE)
+                .doesNotContainKey(Promise.STRICT_SERIALIZABLE);
     }
 
     @Test

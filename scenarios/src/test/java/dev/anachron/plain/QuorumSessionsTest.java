@@ -10,6 +10,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.run.bounded.Promises;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads at the level {@code session} in the quorum store. */
 class QuorumSessionsTest {
-    private static final List<String> PROMISES = List.of("read-your-writes", "monotonic-reads");
+    private static final List<Promise> PROMISES =
+            List.of(Promise.READ_YOUR_WRITES, Promise.MONOTONIC_READS);
 
     /** The write reaches n3 only after a second. */
     private static final String LATE_REPLICA = """
@@ -118,23 +120,24 @@ class QuorumSessionsTest {
     @Tag("long")
     @Test
     void randomFaultsViolateBothPromisesOnlyWithoutTheToken() throws Exception {
-        Map<String, Integer> withoutToken = new TreeMap<>();
+        Map<Promise, Integer> withoutToken = new TreeMap<>();
         for (int seed = 1; seed <= 120; seed++) {
             String yaml = generated(seed);
             assertThat(violated(yaml, "session", seed)).as(yaml).isEmpty();
-            violated(yaml, "one", seed).forEach(name -> withoutToken.merge(name, 1, Integer::sum));
+            violated(yaml, "one", seed)
+                    .forEach(promise -> withoutToken.merge(promise, 1, Integer::sum));
         }
         assertThat(withoutToken)
                 .containsOnlyKeys(PROMISES)
                 .allSatisfy((_, runs) -> assertThat(runs).isGreaterThan(40));
     }
 
-    private static List<String> violated(String yaml, String level, int seed) throws Exception {
+    private static List<Promise> violated(String yaml, String level, int seed) throws Exception {
         Run run = Case.all(yaml.replace("LEVEL", level)).getFirst().run(seed);
-        Map<String, Verdict> verdicts = Promises.verdicts(PROMISES, run);
+        Map<Promise, Verdict> verdicts = Promises.verdicts(PROMISES, run);
         return PROMISES.stream()
-                .filter(name ->
-                        Objects.requireNonNull(verdicts.get(name)).status() != Verdict.Status.VALID)
+                .filter(promise -> Objects.requireNonNull(verdicts.get(promise)).status()
+                        != Verdict.Status.VALID)
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anachron.report.Judged;
+import dev.anachron.subject.Promise;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,7 +42,8 @@ class SessionUpdatesTest {
     void acceptedAndKept(String set) throws Exception {
         Judged judged = Case.all(COUNTER, set).getFirst().judged(1);
 
-        assertThat(judged.brokenPromises()).doesNotContain("read-your-writes", "durability");
+        assertThat(judged.brokenPromises())
+                .doesNotContain(Promise.READ_YOUR_WRITES, Promise.DURABILITY);
     }
 
     @Test

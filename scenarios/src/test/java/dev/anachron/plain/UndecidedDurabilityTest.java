@@ -2,12 +2,13 @@ package dev.anachron.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.Measures;
 import dev.anachron.comparison.ComparisonTable;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.Outcome.Verdicts;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row.Setting;
-import dev.anachron.report.Known;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,17 +23,17 @@ class UndecidedDurabilityTest {
                 new Setting(0, "base", List.of()),
                 1,
                 Map.of(
-                        "linearizable", new Verdicts(violated, undecided, true),
-                        "durability", new Verdicts(0, 1, true)),
+                        Promise.LINEARIZABLE, new Verdicts(violated, undecided, true),
+                        Promise.DURABILITY, new Verdicts(0, 1, true)),
                 Map.of(),
                 List.of(),
                 null);
         ResultTables tables = new ResultTables(
                 ComparisonTable.of(List.of(), Map.of(), 1),
                 List.of(outcome),
-                List.of(Known.STALE_READS),
+                List.of(Measures.STALE_READS),
                 false);
 
-        assertThat(tables.promises()).containsExactly("linearizable", "durability");
+        assertThat(tables.promises()).containsExactly(Promise.LINEARIZABLE, Promise.DURABILITY);
     }
 }

@@ -10,8 +10,10 @@ import dev.anachron.check.txn.Recorded;
 import dev.anachron.engine.Run;
 import dev.anachron.history.History;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.AskedPromises;
 import dev.anachron.run.Judgement;
+import dev.anachron.run.ModelJudgement;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +46,7 @@ class UndecidedOrViolatedTest {
             throws Exception {
         for (long seed = 1; seed <= 3; seed++) {
             Verdict verdict = Judgement.verdict(
-                    "termination",
+                    Promise.TERMINATION,
                     run(
                             """
                     duration: 20s
@@ -65,7 +67,7 @@ class UndecidedOrViolatedTest {
     void aDuelViolatesTerminationOnceTheDeadlineHasPassed(
             String timeout, String duration, Status status) throws Exception {
         Verdict verdict =
-                Judgement.verdict("termination", run("""
+                Judgement.verdict(Promise.TERMINATION, run("""
                 duration: %s
                 cluster: { protocol: paxos, nodes: 5, settings: { proposers: all, bugs: [no-back-off], timeout: %s } }
                 network: { latency: 10ms }
@@ -84,14 +86,14 @@ class UndecidedOrViolatedTest {
                 cluster: { protocol: transactions, nodes: 1, settings: { isolation: read-committed } }
                 clients: [{ name: c, count: %d, workload: { rw-register: { keys: %d, reads: 10%% } } }]
                 """.formatted(clients, keys), 1).history();
-        Map<String, Verdict> right =
+        Map<Promise, Verdict> right =
                 IsolationJudge.judge(Recorded.of(history), List.of(), IsolationJudge.BUDGET);
         for (long budget : List.of(20L, 2_000L, 20_000L)) {
-            Map<String, Verdict> hurried =
+            Map<Promise, Verdict> hurried =
                     IsolationJudge.judge(Recorded.of(history), List.of(), budget);
             hurried.forEach((level, verdict) -> {
                 assertThat(verdict.status())
-                        .as(level)
+                        .as(level.key())
                         .isIn(
                                 Status.UNKNOWN,
                                 Objects.requireNonNull(right.get(level)).status());
@@ -127,7 +129,7 @@ class UndecidedOrViolatedTest {
                     """.formatted(store, client, client, fault)).get(0);
             assertThat(open.judged(1).verdicts())
                     .allSatisfy((model, verdict) -> assertThat(verdict.status())
-                            .as("%s of %s: %s", model, workload, verdict.reason())
+                            .as("%s of %s: %s", model.key(), workload, verdict.reason())
                             .isNotEqualTo(Status.UNKNOWN));
         }
     }
@@ -142,8 +144,9 @@ class UndecidedOrViolatedTest {
                 clients: [{ name: c, count: 2, workload: text, rate: 50/s, consistency: { reads: eventual }, routing: sticky }]
                 faults: [{ at: 1200ms, for: 700ms, pause: leader }]
                 """, 1);
-        assertThat(Judgement.verdict("linearizable", run).status()).isEqualTo(Status.INVALID);
-        assertThat(HistoryJudgement.of(run.history(), List.of("linearizable"), 1L))
+        assertThat(Judgement.verdict(Promise.LINEARIZABLE, run).status()).isEqualTo(Status.INVALID);
+        assertThat(new ModelJudgement(run.history(), 1L)
+                        .findings(AskedPromises.only(Promise.LINEARIZABLE)))
                 .extracting(Finding::verdict)
                 .extracting(Verdict::status)
                 .containsExactly(Status.INVALID);

@@ -153,7 +153,8 @@ final class AnswerNumbers {
                 one -> assertThat(recount.violated(variant))
                         .as(one.group())
                         .anyMatch(promise -> one.group()
-                                .equals(" in " + recount.runs(variant, promise, Status.INVALID)
+                                .equals(" in "
+                                        + recount.runs(variant, promise.key(), Status.INVALID)
                                         + " of " + recount.runs(variant).size() + " runs")));
         take(" in (\\d+) runs", one -> assertCounts(one, recount.runs(variant).size()));
         take("\\(measured only from 1 s to [\\d.]+ s\\)", _ -> {});

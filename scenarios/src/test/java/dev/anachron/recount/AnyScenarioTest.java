@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Measures;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row;
@@ -24,6 +25,7 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.subject.Promise;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,8 +86,9 @@ class AnyScenarioTest {
     private static void checkStory(Report report) {
         Judged main = report.main();
         report.summary().focus(main).stream()
-                .filter(focus -> List.of("unavailable-for", "availability", "termination")
-                        .contains(focus.finding().checker()))
+                .filter(focus -> focus.finding()
+                        .subject()
+                        .is(Measures.OUTAGE, Measures.AVAILABILITY, Promise.TERMINATION))
                 .flatMap(focus -> new Stories(main).claims(focus.finding()).stream())
                 .filter(OutageClaim.Outage.class::isInstance)
                 .map(OutageClaim.Outage.class::cast)
@@ -96,7 +99,7 @@ class AnyScenarioTest {
     private static void checkWait(OutageClaim.Outage told, Judged main) {
         assertThat(SimTime.toMillis(told.atNanos() - told.fromNanos()))
                 .as("the story's outage of %s", told.client())
-                .isEqualTo(Findings.number(main, "unavailable-for"));
+                .isEqualTo(Findings.number(main, Measures.OUTAGE));
     }
 
     /** The phases of such faults cannot be foreseen, so all rows count together. */

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.answer.RunTable;
 import dev.anachron.answer.Table;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.recount.Recount.RowKey;
 import dev.anachron.report.harm.BrokenPromises;
+import dev.anachron.subject.Subject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -120,7 +120,7 @@ final class PrintedTables {
             assertThat(nouns).isSubsetOf(violations(variant));
         } else if (text.startsWith("Held")) {
             assertThat(recount.violated(variant))
-                    .noneMatch(promise -> nouns.contains(PromiseNouns.of(promise)));
+                    .noneMatch(promise -> nouns.contains(promise.noun()));
         } else {
             assertThat(text).as("a number without a recount").doesNotContainPattern("\\d");
         }
@@ -128,8 +128,8 @@ final class PrintedTables {
 
     private List<String> violations(String variant) {
         return recount.violated(variant).stream()
-                .map(promise -> PromiseNouns.of(promise)
-                        + recount.cell(variant, promise).getFirst().substring("NO".length()))
+                .map(promise -> promise.noun()
+                        + recount.cell(variant, promise.key()).getFirst().substring("NO".length()))
                 .toList();
     }
 
@@ -158,8 +158,8 @@ final class PrintedTables {
                             .map(cell -> cell.getKey() + " " + cell.getValue())
                             .collect(Collectors.joining(", "))
                     + String.join("", common);
-            for (String promise : BrokenPromises.named(recount.violated(variant))) {
-                assertThat(words).containsAnyOf(promise + " NO", PromiseNouns.of(promise));
+            for (Subject promise : BrokenPromises.named(recount.violated(variant))) {
+                assertThat(words).containsAnyOf(promise.key() + " NO", promise.noun());
             }
             if (recount.whole(variant).lost > 0) {
                 assertThat(words).contains("lost writes " + recount.whole(variant).lost);

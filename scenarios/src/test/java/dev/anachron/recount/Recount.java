@@ -3,6 +3,7 @@ package dev.anachron.recount;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.measure.Outages;
@@ -13,6 +14,7 @@ import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.subject.Subject;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -107,13 +109,13 @@ final class Recount {
     long runs(String variant, String promise, Status status) {
         return runs(variant).stream()
                 .flatMap(one -> one.findings().stream())
-                .filter(one -> one.checker().equals(promise) && one.status() == status)
+                .filter(one -> one.subject().key().equals(promise) && one.status() == status)
                 .count();
     }
 
-    List<String> violated(String variant) {
+    List<Subject> violated(String variant) {
         return runs(variant).stream()
-                .flatMap(one -> Findings.names(one.findings(), Status.INVALID).stream())
+                .flatMap(one -> Findings.subjects(one.findings(), Status.INVALID).stream())
                 .distinct()
                 .toList();
     }
@@ -148,7 +150,7 @@ final class Recount {
             case "median read latency" -> whole(variant).cell("read median");
             case "leader changes" ->
                 List.of(Digits.brief(runs(variant).stream()
-                        .mapToDouble(one -> Findings.number(one, "leader-changes"))
+                        .mapToDouble(one -> Findings.number(one, Measures.LEADER_CHANGES))
                         .average()
                         .orElseThrow()));
             default -> verdict(variant, column);

@@ -88,7 +88,7 @@ class RewordingTest {
     /** All of each verdict but its sentences. */
     private static List<String> verdicts(Judged judged) {
         return judged.findings().stream()
-                .map(finding -> finding.checker() + " " + withoutWords(finding.verdict()))
+                .map(finding -> finding.subject().key() + " " + withoutWords(finding.verdict()))
                 .toList();
     }
 

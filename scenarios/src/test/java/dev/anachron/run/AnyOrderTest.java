@@ -54,12 +54,12 @@ class AnyOrderTest {
         History bare = new History(
                 history.operations().stream().map(AnyOrderTest::bare).toList());
         for (Checker checker : Checkers.GENERAL) {
-            Status alone = MODELS.contains(checker.name())
+            Status alone = MODELS.contains(checker.promise().key())
                     ? checker.judge(Dossier.of(bare)).status()
                     : Status.UNKNOWN;
             if (alone != Status.UNKNOWN) {
                 assertThat(checker.judge(Dossier.of(history)).status())
-                        .as("%s of %s with seed %d", checker.name(), variant.name(), seed)
+                        .as("%s of %s with seed %d", checker.promise().key(), variant.name(), seed)
                         .isEqualTo(alone);
             }
         }

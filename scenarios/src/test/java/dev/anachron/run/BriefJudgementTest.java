@@ -93,11 +93,12 @@ class BriefJudgementTest {
         SortedMap<String, String> told = new TreeMap<>();
         judged.findings()
                 .forEach(finding -> told.put(
-                        finding.checker(),
+                        finding.subject().key(),
                         finding.verdict().status().text()
                                 + (finding.verdict().tested() ? "" : ", untested")));
         judged.measures()
-                .forEach(number -> told.put(number.measure(), Double.toString(number.value())));
+                .forEach(number ->
+                        told.put(number.measure().key(), Double.toString(number.value())));
         for (Met met : judged.expectations()) {
             told.put(met.expectation().text(), met.met() + " " + met.measured());
         }

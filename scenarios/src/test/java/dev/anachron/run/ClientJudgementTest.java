@@ -104,7 +104,7 @@ class ClientJudgementTest {
                     .isNotEmpty()
                     .allSatisfy(one -> assertThat(one.status())
                             .as(variant.name())
-                            .isEqualTo(whole.verdict(one.checker()).status()));
+                            .isEqualTo(whole.verdict(one.subject()).status()));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.answer.Answer;
+import dev.anachron.check.Measures;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Overrides;
@@ -11,7 +12,6 @@ import dev.anachron.load.Source;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.harm.ViolationRanking;
 import dev.anachron.report.story.Stories;
@@ -55,7 +55,7 @@ class CompleteAnswersTest {
                 .endsWith("In ‘slower’, " + Collections.min(lost)
                         + " acknowledged writes were lost.");
         assertThat(ResultTables.of(report).outcomes())
-                .extracting(one -> (long) one.number(Known.LOST_WRITES).value())
+                .extracting(one -> (long) one.number(Measures.LOST_WRITES).value())
                 .isEqualTo(lost);
     }
 

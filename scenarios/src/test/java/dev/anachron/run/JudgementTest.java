@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Run;
 import dev.anachron.history.History;
@@ -24,9 +25,14 @@ import dev.anachron.scenario.Expectation.Violated;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Told;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.Trace;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +43,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 class JudgementTest {
     private static final Expectation.Demand HOLDS = new Holds();
     private static final Expectation.Demand VIOLATED = new Violated();
+
+    /** No promise here implies another, so each verdict stays as its checker gave it. */
+    private static final Map<String, Checker> CHECKERS = Map.of(
+            "kept", new Says(Promise.AGREEMENT, Verdict.valid("")),
+            "broken", new Says(Promise.INTEGRITY, Verdict.invalid("", List.of())),
+            "open", new Says(Promise.VALIDITY, Verdict.unknown("")));
+
+    private static final List<Measure> MEASURES = List.of(
+            new Counts("half", 0.5), new Counts("long", 2994.9), new Counts("nothing", Double.NaN));
 
     static Stream<Arguments> expectations() {
         return Stream.of(
@@ -63,7 +78,7 @@ class JudgementTest {
     void anExpectationIsMetByWhatWasMeasured(
             String subject, Expectation.Demand demand, boolean met, String measured)
             throws Exception {
-        Judged judged = judge(new Expectation(subject, demand, subject));
+        Judged judged = judge(expectation(subject, demand));
         assertThat(judged.expectations())
                 .singleElement()
                 .satisfies(one -> assertThat(one.met()).isEqualTo(met))
@@ -79,8 +94,7 @@ class JudgementTest {
         "nothing, 9, nothing to measure"
     })
     void timesAreShownInReadableUnits(String subject, double bound, String shown) throws Exception {
-        Judged judged =
-                judge(new Expectation(subject, new Compares(Relation.LESS, bound), subject));
+        Judged judged = judge(expectation(subject, new Compares(Relation.LESS, bound)));
         assertThat(Judgement.shown(judged, judged.expectations().get(0))).isEqualTo(shown);
     }
 
@@ -96,13 +110,24 @@ class JudgementTest {
     void whatIsCertainOutweighsWhatIsNot(String held, SearchOutcome outcome) throws Exception {
         Expectation[] expectations = Arrays.stream(held.split(" ", -1))
                 .filter(name -> !name.isEmpty())
-                .map(name -> new Expectation(name, HOLDS, name))
+                .map(name -> expectation(name, HOLDS))
                 .toArray(Expectation[]::new);
         Judged judged = judge(expectations);
         Scenario scenario =
                 new Scenario("s", "?", "", List.of(), 1, List.of(judged.variant()), Told.NOTHING);
         assertThat(Judgement.outcome(Reports.of(scenario, 1, "0", "", List.of(judged))))
                 .isEqualTo(outcome);
+    }
+
+    private static Expectation expectation(String name, Expectation.Demand demand) {
+        Checker checker = CHECKERS.get(name);
+        Subject subject = checker != null
+                ? checker.promise()
+                : MEASURES.stream()
+                        .filter(measure -> measure.key().equals(name))
+                        .findFirst()
+                        .orElseThrow();
+        return new Expectation(subject, demand, name);
     }
 
     private static Judged judge(Expectation... expectations) throws Exception {
@@ -124,21 +149,17 @@ class JudgementTest {
                 List.of(),
                 new TreeMap<>());
         Judgement judgement = new Judgement(
-                _ -> List.of(
-                        new Says("kept", Verdict.valid("")),
-                        new Says("broken", Verdict.invalid("", List.of())),
-                        new Says("open", Verdict.unknown(""))),
-                List.of(
-                        new Counts("half", 0.5),
-                        new Counts("long", 2994.9),
-                        new Counts("nothing", Double.NaN)));
+                _ -> CHECKERS.values().stream()
+                        .sorted(Comparator.comparing(Checker::promise))
+                        .toList(),
+                MEASURES);
         return judgement.judge(new Simulated(variant, run));
     }
 
     /** A checker that always says the same. */
-    private record Says(String name, Verdict verdict) implements Checker {
+    private record Says(Promise promise, Verdict verdict) implements Checker {
         @Override
-        public String promise() {
+        public String definition() {
             return "";
         }
 
@@ -149,7 +170,17 @@ class JudgementTest {
     }
 
     /** A measure that always gives the same. */
-    private record Counts(String name, double number) implements Measure {
+    private record Counts(String key, double number) implements Measure {
+        @Override
+        public MeasureWording words() {
+            return MeasureWording.amount(key);
+        }
+
+        @Override
+        public Family family() {
+            return Family.NONE;
+        }
+
         @Override
         public String summary() {
             return "";

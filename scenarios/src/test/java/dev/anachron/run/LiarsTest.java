@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.Brief;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.CheckerRunner;
@@ -17,6 +18,8 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,7 +88,7 @@ class LiarsTest {
     @MethodSource("liars")
     void breaksNothingElse(Liar liar) throws Exception {
         for (long seed : seeds(liar.scenario())) {
-            Map<String, Verdict> verdicts = judged(liar, seed);
+            Map<Promise, Verdict> verdicts = judged(liar, seed);
             assertThat(those(verdicts, verdict -> verdict.status() == Status.INVALID))
                     .as("broken with seed " + seed)
                     .isEqualTo(liar.breaks());
@@ -110,12 +113,14 @@ class LiarsTest {
     @ParameterizedTest
     @MethodSource("liars")
     void whatImpliesItIsBrokenWithIt(Liar liar) {
-        if (Lattice.has(liar.promise())) {
+        Subject broken = SubjectNames.parse(liar.promise());
+        if (Lattice.has(broken)) {
             assertThat(liar.breaks())
                     .isEqualTo(Lattice.LEVELS.stream()
-                            .map(Level::name)
-                            .filter(name -> name.equals(liar.promise())
-                                    || Lattice.implied(name).contains(liar.promise()))
+                            .map(Level::promise)
+                            .filter(model -> model == broken
+                                    || Lattice.implied(model).stream().anyMatch(broken::equals))
+                            .map(Promise::key)
                             .collect(Collectors.toCollection(TreeSet::new)));
         }
     }
@@ -135,10 +140,12 @@ class LiarsTest {
     }
 
     private static Stream<String> promises() {
-        return Stream.concat(Lattice.LEVELS.stream().map(Level::name), BESIDE_MODELS.stream());
+        return Stream.concat(
+                Lattice.LEVELS.stream().map(level -> level.promise().key()),
+                BESIDE_MODELS.stream());
     }
 
-    private static Map<String, Verdict> judged(Liar liar, long seed) throws Exception {
+    private static Map<Promise, Verdict> judged(Liar liar, long seed) throws Exception {
         Variant variant = scenario(liar.scenario()).variants().stream()
                 .filter(each -> each.name().equals(liar.variant()))
                 .findFirst()
@@ -148,12 +155,12 @@ class LiarsTest {
     }
 
     private static SortedSet<String> those(
-            Map<String, Verdict> verdicts, Predicate<Verdict> which) {
+            Map<Promise, Verdict> verdicts, Predicate<Verdict> which) {
         List<String> promises = promises().toList();
         return verdicts.entrySet().stream()
-                .filter(entry -> promises.contains(entry.getKey()))
                 .filter(entry -> which.test(entry.getValue()))
-                .map(Map.Entry::getKey)
+                .map(entry -> entry.getKey().key())
+                .filter(promises::contains)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -17,6 +17,7 @@ import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.InsightEvents;
 import dev.anachron.trace.TraceStore;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ class LinearizableAfterOutageTest {
                 "raft, nodes: 3, settings: { reads: local }",
                 workload,
                 OUTAGE + ", { at: 5s, for: 2s, partition: [[leader, c1], [others, c2, c3]] }");
-        assertThat(Judgement.verdict("linearizable", Simulation.run(variant.setup(), 1))
+        assertThat(Judgement.verdict(Promise.LINEARIZABLE, Simulation.run(variant.setup(), 1))
                         .status())
                 .isEqualTo(Status.INVALID);
     }

@@ -98,7 +98,7 @@ class ManyProbesTest {
 
         void add(Visibility seen) {
             if (isShare()) {
-                fresh += number(expectation.subject(), 0, seen) / SEEDS;
+                fresh += number(expectation.subject().key(), 0, seen) / SEEDS;
             } else {
                 upToLow += shareUpTo(low, seen) / SEEDS;
                 upToHigh += shareUpTo(high, seen) / SEEDS;
@@ -106,7 +106,7 @@ class ManyProbesTest {
         }
 
         private boolean isShare() {
-            return expectation.subject().startsWith("fresh-at");
+            return expectation.subject().key().startsWith("fresh-at");
         }
 
         /** The quantile is within the band when not too many are below it, and enough up to its end. */
@@ -120,12 +120,12 @@ class ManyProbesTest {
         private double shareUpTo(double millis, Visibility seen) {
             double below = 0;
             double above = 1;
-            if (number(expectation.subject(), above - TAIL, seen) <= millis) {
+            if (number(expectation.subject().key(), above - TAIL, seen) <= millis) {
                 return above;
             }
             while (above - below > 1e-7) {
                 double middle = (below + above) / 2;
-                if (number(expectation.subject(), middle - TAIL, seen) <= millis) {
+                if (number(expectation.subject().key(), middle - TAIL, seen) <= millis) {
                     below = middle;
                 } else {
                     above = middle;
@@ -161,7 +161,7 @@ class ManyProbesTest {
 
     /** A share may deviate, and a quantile's rank. */
     private static boolean isMet(Expectation expectation, Visibility seen) {
-        String subject = expectation.subject();
+        String subject = expectation.subject().key();
         double wanted = wanted(expectation);
         if (subject.startsWith("fresh-at")) {
             double share = wanted / 100;

@@ -13,6 +13,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Sense;
 import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.subject.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,13 +119,13 @@ class ManySeedsTest {
 
     /** For each expectation, with which seeds it was not met, and what was found instead. */
     private static Map<Expectation, SortedMap<Long, String>> unmet(Variant variant, long seeds) {
-        List<String> subjects =
+        List<Subject> subjects =
                 variant.expectations().stream().map(Expectation::subject).toList();
         Judgement judgement = new Judgement(
                 _ -> Checkers.GENERAL.stream()
-                        .filter(c -> subjects.contains(c.name()))
+                        .filter(c -> subjects.contains(c.promise()))
                         .toList(),
-                Measures.ALL.stream().filter(m -> subjects.contains(m.name())).toList());
+                Measures.ALL.stream().filter(subjects::contains).toList());
         Map<Expectation, SortedMap<Long, String>> unmet = new LinkedHashMap<>();
         variant.expectations().forEach(expectation -> unmet.put(expectation, new TreeMap<>()));
         LongStream.rangeClosed(1, seeds).forEach(seed -> {

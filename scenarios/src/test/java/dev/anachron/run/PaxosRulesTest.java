@@ -39,9 +39,9 @@ class PaxosRulesTest {
             Run run = Simulation.run(withAllRules(variant.setup()), 1);
             Dossier dossier = new Dossier(run.history(), run.trace());
             for (Checker checker : Checkers.GENERAL) {
-                if (SAFETY.contains(checker.name())
+                if (SAFETY.contains(checker.promise().key())
                         && checker.judge(dossier).status() != Status.VALID) {
-                    broken.add(variant.name() + ": " + checker.name());
+                    broken.add(variant.name() + ": " + checker.promise().key());
                 }
             }
         }

@@ -11,6 +11,7 @@ import dev.anachron.result.TraceLines;
 import dev.anachron.run.replay.TraceDivergence;
 import dev.anachron.spi.Fact;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -56,11 +57,11 @@ class RepeatedLogsTest {
             assertThat(judged.verdicts())
                     .allSatisfy(
                             (promise, verdict) -> assertThat(verdict.status().text())
-                                    .as(promise)
+                                    .as(promise.key())
                                     .isNotEqualTo("invalid"));
             assertThat(judged.verdicts())
                     .hasEntrySatisfying(
-                            "state-machine-safety",
+                            Promise.STATE_MACHINE_SAFETY,
                             verdict -> assertThat(verdict.status().text()).isEqualTo("valid"));
         }
     }

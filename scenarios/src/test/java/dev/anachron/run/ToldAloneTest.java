@@ -18,6 +18,7 @@ import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,20 +50,21 @@ class ToldAloneTest {
                 .variants()) {
             Run run = Simulation.run(variant.setup(), 1);
             List<Checker> models = Checkers.GENERAL.stream()
-                    .filter(checker -> Lattice.has(checker.name()) && !checker.needsTrace())
-                    .filter(checker -> !ABOUT_VERSIONS.contains(checker.name()))
+                    .filter(checker -> Lattice.has(checker.promise()) && !checker.needsTrace())
+                    .filter(checker ->
+                            !ABOUT_VERSIONS.contains(checker.promise().key()))
                     .toList();
-            Map<String, Verdict> known =
+            Map<Promise, Verdict> known =
                     CheckerRunner.judge(models, new Dossier(run.history(), run.trace()));
-            Map<String, Verdict> told =
+            Map<Promise, Verdict> told =
                     CheckerRunner.judge(models, Dossier.of(told(run.history())));
             known.forEach((model, verdict) -> {
                 Verdict other = told.get(model);
                 if (other != null
                         && verdict.status() == Status.VALID
                         && other.status() == Status.INVALID) {
-                    opposite.add(variant.name() + " " + model + ": " + verdict.reason() + " / "
-                            + other.reason());
+                    opposite.add(variant.name() + " " + model.key() + ": " + verdict.reason()
+                            + " / " + other.reason());
                 }
             });
         }

@@ -15,6 +15,7 @@ import dev.anachron.observation.FaultReport;
 import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import java.util.Objects;
@@ -120,7 +121,8 @@ class TriggersTest {
                                 "[{ at: 1ms, client: c1, write: { x: 1 } }, { at: 1s, client: c1, read: x }]");
         Run run = run(draft, 1);
         assertThat(run.history().operation(0).outcome()).isEqualTo(outcome);
-        assertThat(Judgement.verdict("linearizable", run).status()).isEqualTo(Verdict.Status.VALID);
+        assertThat(Judgement.verdict(Promise.LINEARIZABLE, run).status())
+                .isEqualTo(Verdict.Status.VALID);
     }
 
     @Test
@@ -192,7 +194,7 @@ class TriggersTest {
                   - { at: 0ms, for: 100ms, delay: { type: Connect, to: n1, by: 850ms } }
                   - { at: 110ms, partition: [[n1], [n2, n3]] }
                   - { at: 300ms, partition: [[c1], [n2]] }""");
-        assertThat(Judgement.verdict("single-system-image", run(draft, 1)).status())
+        assertThat(Judgement.verdict(Promise.SINGLE_SYSTEM_IMAGE, run(draft, 1)).status())
                 .isEqualTo(Verdict.Status.VALID);
     }
 

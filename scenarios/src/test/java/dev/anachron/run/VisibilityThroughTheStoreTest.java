@@ -91,7 +91,7 @@ class VisibilityThroughTheStoreTest {
             }
             Wars wars = modelled(variant);
             for (Expectation expectation : variant.expectations()) {
-                double number = wars.measure(expectation.subject());
+                double number = wars.measure(expectation.subject().key());
                 boolean met = expectation.demand() instanceof Near near
                         ? near.holds(number)
                         : ((Compares) expectation.demand())

@@ -14,6 +14,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -83,7 +84,7 @@ class WhatIsLeftTest {
 
     /** Whether nodes that lacked something could decide without those that had it: only the rest of the run tells. */
     private static boolean wasDecidedLater(Run run) {
-        return Stream.of("leader-completeness", "state-machine-safety")
+        return Stream.of(Promise.LEADER_COMPLETENESS, Promise.STATE_MACHINE_SAFETY)
                 .anyMatch(rule -> Judgement.verdict(rule, run).status() == Status.INVALID);
     }
 

@@ -2,6 +2,7 @@ package dev.anachron.shown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Findings;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs whose session guarantees the versions alone would get wrong. Each file says in its first line what is right. */
 class SessionCasesTest {
     private static Verdict verdict(Judged judged, String promise) {
-        return Findings.named(judged, promise).orElseThrow().verdict();
+        return Findings.named(judged, SubjectNames.parse(promise)).orElseThrow().verdict();
     }
 
     @ParameterizedTest(name = "{0}")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.audit.Audits;
 import dev.anachron.audit.LateCopyAuditor;
+import dev.anachron.check.Measures;
 import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.page.VariantView;
 import dev.anachron.picture.model.Drawing;
@@ -96,7 +97,7 @@ class StatesAndTimesTest {
     @Test
     void anAdditionOfUnknownOutcomeMakesTheSurplusALowerBound() throws Exception {
         Judged twice = catalogue("retried-command").report().variants().get(1);
-        assertThat(MeasureSentences.clause("surplus-additions", 2, "", twice.dossier()))
+        assertThat(MeasureSentences.clause(Measures.SURPLUS_ADDITIONS, 2, twice.dossier()))
                 .isEqualTo("the last read was too high by at least 2");
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anachron.check.staleness.UnacknowledgedMisses;
 import dev.anachron.cli.Ran;
 import dev.anachron.report.Judged;
+import dev.anachron.subject.Promise;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ class VocabularyTest {
         assertThat(run.expectations().stream()
                         .filter(one -> one.met())
                         .map(one -> one.expectation().subject()))
-                .containsExactly("linearizable", "sequential", "causal");
+                .containsExactly(Promise.LINEARIZABLE, Promise.SEQUENTIAL, Promise.CAUSAL);
     }
 
     @Test

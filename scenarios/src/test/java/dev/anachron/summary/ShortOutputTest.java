@@ -2,8 +2,8 @@ package dev.anachron.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.cli.Ran;
 import dev.anachron.lab.Anachron;
 import java.io.IOException;
@@ -98,8 +98,7 @@ class ShortOutputTest {
 
     @Test
     void noTwoMeasuresShareALabel() {
-        assertThat(Measures.ALL.stream().map(one -> MeasureWords.label(one.name())))
-                .doesNotHaveDuplicates();
+        assertThat(Measures.ALL.stream().map(Measure::label)).doesNotHaveDuplicates();
     }
 
     @Test

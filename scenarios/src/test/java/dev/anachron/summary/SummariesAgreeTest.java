@@ -9,9 +9,8 @@ import dev.anachron.answer.RunTable;
 import dev.anachron.answer.Table;
 import dev.anachron.audit.Audits;
 import dev.anachron.audit.CureAuditor;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.words.MeasureWords;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.cli.run.ShortTranscript;
 import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Terminal;
@@ -27,7 +26,6 @@ import dev.anachron.page.TableLayout;
 import dev.anachron.page.VariantView;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Subject;
 import dev.anachron.report.blame.Blame;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.harm.BrokenPromises;
@@ -45,6 +43,7 @@ import dev.anachron.run.Runs;
 import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Sent;
 import java.io.PrintWriter;
@@ -144,29 +143,28 @@ class SummariesAgreeTest {
         String others = Stream.of("also violated", "violated in all variants", "violated")
                 .flatMap(heading -> cell(table, judged, heading).stream())
                 .collect(Collectors.joining(" "));
-        assertThat(BrokenPromises.named(Findings.names(judged.findings(), Status.INVALID)))
+        assertThat(BrokenPromises.named(Findings.subjects(judged.findings(), Status.INVALID)))
                 .as(judged.variant().name())
-                .allMatch(name -> cell(table, judged, name)
+                .allMatch(promise -> cell(table, judged, promise.key())
                         .map(verdict -> verdict.equals("NO"))
-                        .orElse(others.contains(PromiseNouns.of(name))));
+                        .orElse(others.contains(promise.noun())));
         ViolationRanking.mostTelling(judged)
                 .filter(first -> !judged.findings().contains(first))
-                .map(Judged.Finding::checker)
+                .map(Judged.Finding::subject)
                 // A latency has its columns in the table of requests, or its row among the steps.
-                .filter(name -> !name.startsWith("latency."))
+                .filter(subject -> !subject.isIn(Family.LATENCY))
                 // Clients that queue for a lock are meant to wait; their rows count the answers.
-                .filter(name ->
-                        !name.equals("unavailable-for") || !LongestOutage.queuesForLocks(judged))
-                .ifPresent(name -> {
-                    String label = switch (name) {
+                .filter(subject ->
+                        !subject.equals(Measures.OUTAGE) || !LongestOutage.queuesForLocks(judged))
+                .ifPresent(subject -> {
+                    String label = switch (subject.key()) {
                         case "elections" -> "leader changes";
                         case "availability" -> "longest outage";
-                        default -> MeasureWords.label(name);
+                        default -> subject.label();
                     };
                     assertThat(cell(table, judged, label).isPresent()
-                                    || (Subject.named(name).isOfStaleness()
-                                            && showsStaleness(table)))
-                            .as("%s of %s", name, judged.variant().name())
+                                    || (subject.isIn(Family.STALENESS) && showsStaleness(table)))
+                            .as("%s of %s", subject.key(), judged.variant().name())
                             .isTrue();
                 });
         ShownFinding.of(judged)
@@ -180,7 +178,7 @@ class SummariesAgreeTest {
     }
 
     private static void checkLowerBound(Judged judged, VariantView view, RunTable table) {
-        boolean atLeast = judged.measured("unavailable-for").result().atLeast();
+        boolean atLeast = judged.measured(Measures.OUTAGE).result().atLeast();
         boolean shownAtLeast = LongestOutage.of(judged)
                 .filter(one -> !OfferedLoad.showsOutages(judged))
                 .map(LongestOutage::atLeast)

@@ -2,7 +2,7 @@ package dev.anachron.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.check.words.PromiseNouns;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.cli.Ran;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -78,7 +78,9 @@ class SummaryCasesTest {
                 .contains(promise + " violated", "needed    partition");
         assertThat(Ran.of("run", file(name), "--blame", "--no-report", "--out", out + "/run")
                         .out())
-                .contains("Violated: " + PromiseNouns.of(promise), "to blame     " + promise);
+                .contains(
+                        "Violated: " + SubjectNames.parse(promise).noun(),
+                        "to blame     " + promise);
         assertThat(Ran.of("shrink", file(name), "--runs", "60", "--out", out + "/shrunk")
                         .out())
                 .contains("partition");

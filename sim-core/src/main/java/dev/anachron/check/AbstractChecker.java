@@ -1,22 +1,24 @@
 package dev.anachron.check;
 
-/** A checker with a fixed name and promise. */
+import dev.anachron.subject.Promise;
+
+/** A checker with a fixed promise and definition. */
 public abstract class AbstractChecker implements Checker {
-    private final String name;
-    private final String promise;
+    private final Promise promise;
+    private final String definition;
 
-    protected AbstractChecker(String name, String promise) {
-        this.name = name;
+    protected AbstractChecker(Promise promise, String definition) {
         this.promise = promise;
+        this.definition = definition;
     }
 
     @Override
-    public final String name() {
-        return name;
-    }
-
-    @Override
-    public final String promise() {
+    public final Promise promise() {
         return promise;
+    }
+
+    @Override
+    public final String definition() {
+        return definition;
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.check;
 
 import dev.anachron.history.History;
+import dev.anachron.subject.Promise;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,11 +11,10 @@ import java.util.Map;
  * verdict is always the same.
  */
 public interface Checker {
-    /** The checker's name under {@code expect} in scenarios, for example {@code linearizable}. */
-    String name();
+    Promise promise();
 
     /** The promise, as a sentence. */
-    String promise();
+    String definition();
 
     /** Whether the checker needs the trace. Then it cannot judge a history from a file. */
     default boolean needsTrace() {

@@ -39,6 +39,7 @@ import dev.anachron.check.session.WritesFollowReads;
 import dev.anachron.check.txn.BankChecker;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.spi.StepRule;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -111,15 +112,15 @@ public final class Checkers {
 
     private Checkers() {}
 
-    /** Whether this is the name of one of {@link #STEP_RULES}. */
-    public static boolean isStepRule(String name) {
-        return STEP_RULES.stream().anyMatch(checker -> checker.name().equals(name));
+    /** Whether this is the promise of one of {@link #STEP_RULES}. */
+    public static boolean isStepRule(Subject promise) {
+        return STEP_RULES.stream().anyMatch(checker -> checker.promise() == promise);
     }
 
     /** Whether a promise can be judged if clients use logs. Other promises about answers know no send or poll. */
-    public static boolean appliesToLogs(String name) {
+    public static boolean appliesToLogs(Subject promise) {
         return all().stream()
-                .filter(checker -> checker.name().equals(name))
+                .filter(checker -> checker.promise() == promise)
                 .allMatch(checker -> checker instanceof OrderedLogs
                         || (checker.needsTrace() && checker != DURABILITY));
     }

@@ -6,7 +6,7 @@ import dev.anachron.history.Operation;
 import java.util.List;
 
 /** A number of errors of which each concerns one operation, although no checker judges them. */
-public interface CountedErrors extends Measure {
+public interface CountedErrors extends ErrorCount {
     /** The operations, in the order of their calls. */
     List<Operation> errors(Dossier run);
 

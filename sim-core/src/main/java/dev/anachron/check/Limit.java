@@ -37,14 +37,14 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
             return Verdict.valid("It is within the limit.");
         }
         List<Evidence> evidence = example(run);
-        String clause = MeasureSentences.clause(measure.name(), number, measure.unit(), run);
+        String clause = MeasureSentences.clause(measure, number, run);
         String reason = Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
         return Verdict.invalid(
                         reason,
                         evidence.isEmpty()
                                 ? List.of(new Evidence(-1, run.trace().events().endNanos(), reason))
                                 : evidence)
-                .with(new Violation.Exceeded(measure.name()));
+                .with(new Violation.Exceeded(measure));
     }
 
     private List<Evidence> example(Dossier run) {
@@ -55,6 +55,6 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
                 measure instanceof SelectedMeasure selected ? selected.whole() : measure;
         return forAllClients instanceof StalenessTime staleness
                 ? staleness.example(run, measure.clients())
-                : Waits.evidence(measure.name(), run);
+                : Waits.evidence(measure, run);
     }
 }

@@ -1,21 +1,38 @@
 package dev.anachron.check;
 
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
+
 import java.util.Optional;
 
 /** A number that scenarios may put expectations on, for example {@code stale-reads}. */
-public interface Measure {
-    String name();
+public interface Measure extends Subject {
+    MeasureWording words();
+
+    @Override
+    Family family();
+
+    @Override
+    default String noun() {
+        return words().noun();
+    }
+
+    /** The noun with its clients: {@code median read latency (europe only)}. */
+    @Override
+    default String label() {
+        return noun() + clientsSuffix();
+    }
+
+    /** The clause for a value: {@code 3 reads were stale}. The amount is that value in words. */
+    default String clause(double value, String amount) {
+        return words().clause(value, amount) + clientsSuffix();
+    }
 
     /** The measure's meaning and unit, as a sentence. */
     String summary();
 
     /** The unit as scenarios write it, for example {@code ms}; empty for a plain number. */
     default String unit() {
-        return "";
-    }
-
-    /** The client, group or region to which the measure is restricted; empty for all clients. */
-    default String clients() {
         return "";
     }
 
@@ -54,7 +71,7 @@ public interface Measure {
 
     /** The number with its caveats: whether it is only a lower bound, and how many operations failed. */
     default Measurement measurement(Dossier run) {
-        return marking(run.load().measuring().omits(name()) ? Double.NaN : measure(run), run);
+        return marking(run.load().measuring().omits(this) ? Double.NaN : measure(run), run);
     }
 
     /** As {@link #measurement}, for a number that is already known. */

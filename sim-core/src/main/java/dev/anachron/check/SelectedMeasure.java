@@ -1,5 +1,7 @@
 package dev.anachron.check;
 
+import dev.anachron.subject.Family;
+
 /** A measure for the client, group or region of this name. */
 public record SelectedMeasure(ClientMeasure whole, String clients) implements Measure {
     private static final char AT = '@';
@@ -14,14 +16,19 @@ public record SelectedMeasure(ClientMeasure whole, String clients) implements Me
         return name.indexOf(AT) < 0 ? "" : name.substring(name.indexOf(AT) + 1);
     }
 
-    /** The words that end a phrase about the measure of this name. */
-    public static String suffix(String name) {
-        return clientsOf(name).isEmpty() ? "" : " (" + clientsOf(name) + " only)";
+    @Override
+    public String key() {
+        return whole.key() + AT + clients;
     }
 
     @Override
-    public String name() {
-        return whole.name() + AT + clients;
+    public MeasureWording words() {
+        return whole.words();
+    }
+
+    @Override
+    public Family family() {
+        return whole.family();
     }
 
     @Override

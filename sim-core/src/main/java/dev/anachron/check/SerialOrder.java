@@ -5,6 +5,7 @@ import dev.anachron.base.Value;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 
 import java.util.List;
 import java.util.Map;
@@ -21,15 +22,12 @@ import java.util.function.Predicate;
 public record SerialOrder(boolean realTime, List<Operation> operations) {
     public static final int OPERATIONS_AT_MOST = 20;
 
-    private static final String LINEARIZABLE = "linearizable";
-    private static final String SEQUENTIAL = "sequential";
-
     /** An order for the stronger of the two models that held; empty if neither did, or the history is not small. */
-    public static Optional<SerialOrder> of(History history, Predicate<String> modelHolds) {
-        boolean realTime = modelHolds.test(LINEARIZABLE);
+    public static Optional<SerialOrder> of(History history, Predicate<Promise> modelHolds) {
+        boolean realTime = modelHolds.test(Promise.LINEARIZABLE);
         if (!isSmall(history)
                 || history.operations().stream().anyMatch(Operations::takesAnyItem)
-                || !(realTime || modelHolds.test(SEQUENTIAL))) {
+                || !(realTime || modelHolds.test(Promise.SEQUENTIAL))) {
             return Optional.empty();
         }
         return new SerialOrderSearch(history.operations(), realTime)
@@ -52,8 +50,8 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
     }
 
     /** The model that this order proves. */
-    public String model() {
-        return realTime ? LINEARIZABLE : SEQUENTIAL;
+    public Promise model() {
+        return realTime ? Promise.LINEARIZABLE : Promise.SEQUENTIAL;
     }
 
     /** A sentence that introduces the order. */

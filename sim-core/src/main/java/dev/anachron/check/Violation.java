@@ -6,6 +6,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.StepRule;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.BrokenRule;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
@@ -41,7 +42,7 @@ public sealed interface Violation {
     }
 
     /** A number broke its limit. Its example is sought only on demand, since that may take another check. */
-    record Exceeded(String measure) implements Violation {}
+    record Exceeded(Subject subject) implements Violation {}
 
     /**
      * An answer that a single copy could not have given.

@@ -1,21 +1,23 @@
 package dev.anachron.scenario;
 
+import dev.anachron.subject.Subject;
+
 /**
  * One line of a scenario's {@code expect}: what a run must show, such as {@code linearizable: violated} or a bound for a measure.
  *
- * @param subject the name of a checker or a measure
+ * @param subject a promise or a measure
  * @param demand what the subject must be: kept, broken, or a number in some range
  * @param sense the seeds to which it applies
  * @param written its words in the scenario
  */
-public record Expectation(String subject, Demand demand, Sense sense, Written written) {
+public record Expectation(Subject subject, Demand demand, Sense sense, Written written) {
     /** An expectation with its line in a scenario: {@code linearizable: violated}. */
-    public Expectation(String subject, Demand demand, Sense sense, String text) {
+    public Expectation(Subject subject, Demand demand, Sense sense, String text) {
         this(subject, demand, sense, Written.read(text));
     }
 
     /** An expectation for every seed. */
-    public Expectation(String subject, Demand demand, String text) {
+    public Expectation(Subject subject, Demand demand, String text) {
         this(subject, demand, Sense.ALWAYS, text);
     }
 

@@ -1,5 +1,7 @@
 package dev.anachron.scenario;
 
+import dev.anachron.subject.Subject;
+
 import java.util.List;
 
 /**
@@ -34,7 +36,7 @@ public record Scenario(
      * @param value in the measure's own unit
      * @param source the publication
      */
-    public record Published(String measure, double value, String source) {}
+    public record Published(Subject measure, double value, String source) {}
 
     /**
      * A variant of the scenario.
@@ -88,7 +90,7 @@ public record Scenario(
         }
 
         /** Whether an expectation is about this promise or measure. */
-        public boolean expects(String subject) {
+        public boolean expects(Subject subject) {
             return expectations.stream()
                     .anyMatch(expectation -> expectation.subject().equals(subject));
         }

@@ -1,5 +1,7 @@
 package dev.anachron.scenario;
 
+import dev.anachron.subject.Subject;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -8,8 +10,8 @@ import java.util.TreeMap;
 /**
  * The texts and slides that a scenario's author wrote for its report, besides the story, and which of them a user's changes have outdated.
  *
- * @param answer the answer to the question, in sentences with values from runs; empty to derive it
- * @param about the measure or promise that the question is about; empty to derive it
+ * @param answer the answer to the question, in sentences with values from runs; {@link Subject#NONE} to derive it
+ * @param about the measure or promise that the question is about; {@link Subject#NONE} to derive it
  * @param questions questions to readers about what will happen
  * @param changed the variants with another set-up or seed than the author knew; the scenario as
  *     written has an empty name
@@ -19,14 +21,14 @@ import java.util.TreeMap;
  */
 public record Told(
         List<Sentence> answer,
-        String about,
+        Subject about,
         List<Question> questions,
         List<String> changed,
         List<String> unanswered,
         List<AimedSlide> slides,
         SortedMap<String, String> outdatedStories) {
     public static final Told NOTHING =
-            new Told(List.of(), "", List.of(), List.of(), List.of(), List.of());
+            new Told(List.of(), Subject.NONE, List.of(), List.of(), List.of(), List.of());
 
     public Told {
         answer = List.copyOf(answer);
@@ -40,7 +42,7 @@ public record Told(
     /** The texts without outdated stories. */
     public Told(
             List<Sentence> answer,
-            String about,
+            Subject about,
             List<Question> questions,
             List<String> changed,
             List<String> unanswered,

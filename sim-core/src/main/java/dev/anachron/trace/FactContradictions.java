@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * a mistake in how the protocol notes facts, and from then on the node's log is unknown.
  */
 public final class FactContradictions {
-    /** The name under which {@code expect} demands that there is none. */
-    public static final String PROMISE = "consistent-facts";
 
     /** The kinds of facts that it reads. */
     public static final List<Class<? extends Fact>> FACTS = List.of(

@@ -2,11 +2,11 @@ package dev.anachron.trace;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Interval;
-import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Periods;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.PreferredLeader;
+import dev.anachron.subject.Measuring;
 
 import java.util.Collections;
 import java.util.List;

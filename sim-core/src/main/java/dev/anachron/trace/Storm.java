@@ -20,8 +20,6 @@ public record Storm(
         String type,
         long count,
         boolean stoppedRun) {
-    /** The name of the promise that a storm breaks. */
-    public static final String PROMISE = "no-storms";
 
     /** What a storm consists of. */
     public enum Kind {

@@ -2,8 +2,7 @@ package dev.anachron.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.check.measure.BehindFor;
-import dev.anachron.check.measure.DivergedFor;
+import dev.anachron.subject.Promise;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.net.URISyntaxException;
@@ -31,10 +30,10 @@ class CataloguesTest {
                                                 Measures.BESIDE_AVAILABILITY.stream())
                                         .toList(),
                                 Stream.of(
-                                        BehindFor.NAME,
-                                        DivergedFor.NAME,
-                                        "ok-fraction",
-                                        "throughput@c"))
+                                        Measures.BEHIND_FOR,
+                                        Measures.DIVERGED_FOR,
+                                        Measures.OK_FRACTION,
+                                        SubjectNames.parse("throughput@c")))
                         .stream()
                         .map(Object::getClass)
                         .distinct())
@@ -44,8 +43,10 @@ class CataloguesTest {
 
     @Test
     void cataloguesAreOrderedByNameWithoutDoubles() {
-        List<String> checkers = Checkers.GENERAL.stream().map(Checker::name).toList();
-        List<String> measures = Measures.ALL.stream().map(Measure::name).toList();
+        List<String> checkers = Checkers.GENERAL.stream()
+                .map(checker -> checker.promise().key())
+                .toList();
+        List<String> measures = Measures.ALL.stream().map(Measure::key).toList();
         assertThat(checkers).isSorted().doesNotHaveDuplicates();
         assertThat(measures).isSorted().doesNotHaveDuplicates();
         assertThat(checkers).doesNotContainAnyElementsOf(measures);
@@ -53,10 +54,10 @@ class CataloguesTest {
 
     @Test
     void eachSaysInASentenceWhatItPromisesOrCounts() {
-        assertThat(Checkers.all()).extracting(Checker::promise).doesNotHaveDuplicates();
+        assertThat(Checkers.all()).extracting(Checker::definition).doesNotHaveDuplicates();
         assertThat(Measures.ALL).extracting(Measure::summary).doesNotHaveDuplicates();
         assertThat(Stream.concat(
-                        Checkers.all().stream().map(Checker::promise),
+                        Checkers.all().stream().map(Checker::definition),
                         Measures.ALL.stream().map(Measure::summary)))
                 .allMatch(sentence -> sentence.matches("[A-Z].+[.]"));
     }
@@ -64,22 +65,22 @@ class CataloguesTest {
     /** All others judge the history of any store. */
     @Test
     void whoLooksAtMoreThanTheHistorySaysSo() {
-        assertThat(Checkers.GENERAL.stream().filter(Checker::needsTrace).map(Checker::name))
+        assertThat(Checkers.GENERAL.stream().filter(Checker::needsTrace).map(Checker::promise))
                 .containsExactly(
-                        "agreement",
-                        "clock-condition",
-                        "durability",
-                        "election-safety",
-                        "integrity",
-                        "leader-append-only",
-                        "leader-completeness",
-                        "log-matching",
-                        "mutual-exclusion",
-                        "state-machine-safety",
-                        "strong-clock-condition",
-                        "termination",
-                        "token-order",
-                        "validity");
+                        Promise.AGREEMENT,
+                        Promise.CLOCK_CONDITION,
+                        Promise.DURABILITY,
+                        Promise.ELECTION_SAFETY,
+                        Promise.INTEGRITY,
+                        Promise.LEADER_APPEND_ONLY,
+                        Promise.LEADER_COMPLETENESS,
+                        Promise.LOG_MATCHING,
+                        Promise.MUTUAL_EXCLUSION,
+                        Promise.STATE_MACHINE_SAFETY,
+                        Promise.STRONG_CLOCK_CONDITION,
+                        Promise.TERMINATION,
+                        Promise.TOKEN_ORDER,
+                        Promise.VALIDITY);
     }
 
     private static List<Class<?>> implementationsOf(Class<?> kind)

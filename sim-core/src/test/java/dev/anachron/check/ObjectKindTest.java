@@ -8,6 +8,7 @@ import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.History;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,11 +45,12 @@ class ObjectKindTest {
         """)
     void allCheckersTakeNilForZeroOnlyWhileNoAdditionIsDue(String lines, boolean wrong) {
         Dossier run = Dossier.ofClients(history(lines));
-        List<String> promises = List.of("linearizable", "sequential", "pram", "read-your-writes");
-        assertThat(Checkers.GENERAL.stream().filter(one -> promises.contains(one.name())))
+        List<Promise> promises = List.of(
+                Promise.LINEARIZABLE, Promise.SEQUENTIAL, Promise.PRAM, Promise.READ_YOUR_WRITES);
+        assertThat(Checkers.GENERAL.stream().filter(one -> promises.contains(one.promise())))
                 .hasSameSizeAs(promises)
                 .allSatisfy(one -> assertThat(one.check(run).status() == Status.INVALID)
-                        .as(one.name())
+                        .as(one.promise().key())
                         .isEqualTo(wrong));
         Checker lost = NothingLost.ofCounters(Set.of(SimTime.millis(100)));
         assertThat(lost.check(run).status() == Status.INVALID).isEqualTo(wrong);
@@ -64,7 +66,7 @@ class ObjectKindTest {
         """)
     void aSumOfZeroDoesNotShowADeletion(String lines, Status status) {
         Dossier run = Dossier.ofClients(history(lines));
-        assertThat(Checkers.GENERAL.stream().filter(one -> one.name().equals("linearizable")))
+        assertThat(Checkers.GENERAL.stream().filter(one -> one.promise() == Promise.LINEARIZABLE))
                 .singleElement()
                 .satisfies(one -> assertThat(one.check(run).status()).isEqualTo(status));
     }

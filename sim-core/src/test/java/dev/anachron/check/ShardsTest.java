@@ -49,7 +49,7 @@ class ShardsTest {
 
     private static Checker checker(String name) {
         return Checkers.GENERAL.stream()
-                .filter(c -> c.name().equals(name))
+                .filter(c -> c.promise().key().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
@@ -200,7 +200,7 @@ class ShardsTest {
     void measuresOfShardsAddUp(
             String name, double ofShards, double ofOne, String trace, String operations) {
         Measure measure = Measures.ALL.stream()
-                .filter(m -> m.name().equals(name))
+                .filter(m -> m.key().equals(name))
                 .findFirst()
                 .orElseThrow();
         History history = history(operations);

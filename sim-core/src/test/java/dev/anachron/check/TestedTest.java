@@ -40,7 +40,7 @@ class TestedTest {
             })
     void anotherAnswerWouldHaveBrokenIt(String name) {
         Checker checker = Checkers.GENERAL.stream()
-                .filter(one -> one.name().equals(name))
+                .filter(one -> one.promise().key().equals(name))
                 .findFirst()
                 .orElseThrow();
         int tested = 0;

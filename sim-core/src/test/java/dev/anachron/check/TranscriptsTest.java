@@ -8,6 +8,8 @@ import dev.anachron.explain.Stories;
 import dev.anachron.history.History;
 import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.testing.Golden;
 import dev.anachron.trace.Trace;
 import java.io.IOException;
@@ -109,18 +111,19 @@ class TranscriptsTest {
                         || (story.traced()
                                 && checker.judge(new Dossier(history, trace)).tested()))
                 .toList();
-        Map<String, Verdict> together = CheckerRunner.judge(checkers, new Dossier(history, trace));
+        Map<Promise, Verdict> together = CheckerRunner.judge(checkers, new Dossier(history, trace));
         Map<String, String> names = new LinkedHashMap<>();
         for (Checker checker : checkers) {
             Verdict verdict = checker.judge(new Dossier(history, trace));
-            name(checker.name(), found(verdict, story), names);
-            Verdict closed = together.getOrDefault(checker.name(), verdict);
+            name(checker.promise().key(), found(verdict, story), names);
+            Verdict closed = together.getOrDefault(checker.promise(), verdict);
             if (!closed.equals(verdict)) {
-                name(checker.name() + " (with the others)", found(closed, story), names);
+                name(checker.promise().key() + " (with the others)", found(closed, story), names);
             }
         }
         names.forEach((found, all) -> page.append("> " + all + ": " + found));
-        page.append("> strongest: " + String.join(", ", Lattice.strongest(together)) + "\n");
+        page.append("> strongest: " + String.join(", ", Subject.keys(Lattice.strongest(together)))
+                + "\n");
     }
 
     private static void name(String name, String found, Map<String, String> names) {
@@ -153,7 +156,7 @@ class TranscriptsTest {
             double number = measure.measure(new Dossier(story.history(), story.trace()));
             if (!Double.isNaN(number)) {
                 String text = String.format(Locale.ROOT, "%.3f %s", number, measure.unit());
-                names.merge(text.strip(), measure.name(), (one, other) -> one + " " + other);
+                names.merge(text.strip(), measure.key(), (one, other) -> one + " " + other);
             }
         }
         names.forEach((number, all) -> page.append("> " + number + ": " + all + "\n"));
@@ -169,7 +172,7 @@ class TranscriptsTest {
         Dossier run = new Dossier(story.history(), story.trace());
         List<Operation> errors = measure.errors(run);
         if (!errors.isEmpty()) {
-            page.append("> " + measure.name() + " of")
+            page.append("> " + measure.key() + " of")
                     .append(errors.stream()
                             .map(error -> " #" + error.id())
                             .collect(Collectors.joining()))

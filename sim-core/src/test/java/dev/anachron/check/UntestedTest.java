@@ -38,7 +38,7 @@ class UntestedTest {
 
     private static Verdict check(String name, String history) {
         Checker checker = Checkers.GENERAL.stream()
-                .filter(c -> c.name().equals(name))
+                .filter(c -> c.promise().key().equals(name))
                 .findFirst()
                 .orElseThrow();
         return checker.check(new Dossier(

@@ -13,6 +13,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Protocol;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Setups;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +64,7 @@ class CoordinatorsTest {
         Run run = Simulation.run(
                 Setups.of(new Usurpers(role, factLeads, stateLeads), 2).build(), 1);
         Verdict verdict = Checkers.GENERAL.stream()
-                .filter(checker -> checker.name().equals("election-safety"))
+                .filter(checker -> checker.promise() == Promise.ELECTION_SAFETY)
                 .findFirst()
                 .orElseThrow()
                 .judge(new Dossier(run.history(), run.trace()));

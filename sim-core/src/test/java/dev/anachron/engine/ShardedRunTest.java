@@ -92,7 +92,8 @@ class ShardedRunTest {
             for (Checker checker : Checkers.GENERAL) {
                 Verdict verdict = checker.judge(new Dossier(run.history(), run.trace()));
                 assertThat(verdict.status())
-                        .as("seed " + seed + ": " + checker.name() + ": " + verdict.reason())
+                        .as("seed " + seed + ": " + checker.promise().key() + ": "
+                                + verdict.reason())
                         .isEqualTo(Status.VALID);
                 tested += verdict.tested() ? 1 : 0;
             }

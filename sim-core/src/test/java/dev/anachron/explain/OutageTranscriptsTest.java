@@ -4,6 +4,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
@@ -18,6 +19,7 @@ import dev.anachron.protocol.primarybackup.Stores;
 import dev.anachron.protocol.quorum.QuorumNodeTest;
 import dev.anachron.protocol.quorum.QuorumProtocol;
 import dev.anachron.protocol.zab.Ensembles;
+import dev.anachron.subject.Subject;
 import dev.anachron.testing.Golden;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.Setups;
@@ -98,15 +100,16 @@ class OutageTranscriptsTest {
         Run run = Simulation.run(setups.build(), seed);
         Dossier dossier = new Dossier(run.history(), run.trace());
         Map<String, String> subjects = new LinkedHashMap<>();
-        for (String subject : SUBJECTS) {
+        for (String name : SUBJECTS) {
+            Subject subject = SubjectNames.parse(name);
             if (Waits.hasStory(subject, dossier)) {
-                add(subject, Stories.of(subject, dossier), subjects);
+                add(name, Stories.of(subject, dossier), subjects);
             }
         }
         for (Checker checker : Checkers.GENERAL) {
             Verdict verdict = checker.judge(dossier);
             if (verdict.status() == Status.INVALID) {
-                add(checker.name(), Stories.of(verdict, dossier), subjects);
+                add(checker.promise().key(), Stories.of(verdict, dossier), subjects);
             }
         }
         page.append("== ").append(title).append('\n');

@@ -6,6 +6,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.explain.text.Narrator;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 
@@ -18,7 +19,7 @@ public final class Stories {
     }
 
     /** The story of a number. */
-    public static List<Evidence> of(String measure, Dossier run) {
+    public static List<Evidence> of(Subject measure, Dossier run) {
         return of(Verdict.invalid("", List.of()).with(new Violation.Exceeded(measure)), run);
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.report.blame;
 
 import dev.anachron.observation.FaultReport;
+import dev.anachron.subject.Subject;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * runs was equal, including random choices. Sets of faults are lists of indexes of
  * {@code suspects}.
  *
- * @param promise the broken promise, by the name of its checker
+ * @param promise the broken promise
  * @param suspects the faults that struck
  * @param enough the smallest sets of faults that alone cause the violation; an empty set if the violation needs no fault
  * @param without the smallest sets of faults without which the violation does not happen; if it needs no fault,
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param missed the messages that would have prevented the violation; null if this was not examined
  */
 public record Blame(
-        String promise,
+        Subject promise,
         List<Suspect> suspects,
         List<List<Integer>> enough,
         List<List<Integer>> without,

@@ -55,7 +55,7 @@ public final class BlameText {
             sayNotNeeded(blame.innocent());
         }
         if (blame.otherwise()) {
-            say(" Yet " + blame.promise() + " is then still violated, in another way.");
+            say(" Yet " + blame.promise().key() + " is then still violated, in another way.");
         }
         if (!blame.complete()) {
             say(" There may be more ways to it: the search was cut short after " + blame.runs()

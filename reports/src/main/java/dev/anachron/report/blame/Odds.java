@@ -2,6 +2,7 @@ package dev.anachron.report.blame;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.Share;
 
 import java.util.ArrayList;
@@ -14,9 +15,9 @@ import java.util.List;
  * @param promise the violated promise
  * @param points the moments in order; the first is the start of the run
  */
-public record Odds(String promise, List<Point> points) {
+public record Odds(Subject promise, List<Point> points) {
     /** The probabilities were not examined. */
-    public static final Odds UNKNOWN = new Odds("", List.of());
+    public static final Odds UNKNOWN = new Odds(Subject.NONE, List.of());
 
     public Odds {
         points = List.copyOf(points);

@@ -4,8 +4,6 @@ import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.content.SetUpLine;
 import dev.anachron.report.summary.RunSummary;
@@ -15,6 +13,9 @@ import dev.anachron.report.violation.Focus;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.SetupValue;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Subject.Overall;
 
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
     /** Whether the wrong read only returned concurrent values. No single register explains that, but the store did what it was designed for. */
     private static boolean onlyKeptSiblings(Focus focus) {
         Operation wrong = focus.wrong();
-        return focus.finding().subject().is(Known.LINEARIZABLE)
+        return focus.finding().subject().is(Promise.LINEARIZABLE)
                 && wrong != null
                 && hasSiblings(wrong)
                 && focus.missed() == null;
@@ -71,7 +72,7 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
 
     /** If each variant is meant to break a promise of its own, one does not cure another. */
     private boolean breaksOwnPromise(Judged other) {
-        return summary.subject().is(Known.PROMISES) && summary.variant(other).wrong();
+        return summary.subject().is(Overall.PROMISES) && summary.variant(other).wrong();
     }
 
     private boolean onlyAddsFaults(Variant other) {

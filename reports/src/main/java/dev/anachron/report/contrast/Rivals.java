@@ -1,13 +1,15 @@
 package dev.anachron.report.contrast;
 
+import dev.anachron.check.Measures;
 import dev.anachron.fault.membership.Membership;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.content.Report;
 import dev.anachron.report.harm.Harm;
 import dev.anachron.report.summary.RunSummary;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Subject.Overall;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,8 +21,8 @@ import java.util.stream.Stream;
  * @param subject the measure or promise in which the cure does better
  */
 public record Rivals(Judged failure, Judged cure, Subject subject) {
-    private static final List<Subject> MEASURES =
-            List.of(Known.AVAILABILITY, Known.OUTAGE, Known.ELECTIONS, Known.LEADER_CHANGES);
+    private static final List<Subject> MEASURES = List.of(
+            Measures.AVAILABILITY, Measures.OUTAGE, Measures.ELECTIONS, Measures.LEADER_CHANGES);
 
     /** The first variant with a violation, and each that avoids it. */
     public static Stream<Rivals> ofViolation(Report report) {
@@ -34,12 +36,12 @@ public record Rivals(Judged failure, Judged cure, Subject subject) {
     public static Stream<Rivals> ofCost(Report report) {
         RunSummary summary = report.summary();
         Subject compared = ComparedSubject.of(report);
-        boolean asksNothing = summary.subject().is(Known.OUTCOME) && summary.nothingBroke();
+        boolean asksNothing = summary.subject().is(Overall.OUTCOME) && summary.nothingBroke();
         Subject measure =
-                asksNothing && !MEASURES.contains(compared) ? Known.LEADER_CHANGES : compared;
+                asksNothing && !MEASURES.contains(compared) ? Measures.LEADER_CHANGES : compared;
         Judged main = report.main();
-        boolean drawable =
-                (main.hasTransactions() && measure.isLatency()) || MEASURES.contains(measure);
+        boolean drawable = (main.hasTransactions() && measure.isIn(Family.LATENCY))
+                || MEASURES.contains(measure);
         return Stream.concat(
                         namedFirst(report).map(other -> new Rivals(main, other, measure)),
                         namedFirst(report).map(other -> new Rivals(other, main, measure)))

@@ -4,6 +4,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.measure.OfferedLoad;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.InitialLogs;
+import dev.anachron.subject.Trait;
 import dev.anachron.trace.FaultType;
 
 import java.util.List;
@@ -40,7 +41,7 @@ public final class StagedElections {
         List<Long> timeouts = timeouts(judged);
         long lastNanos = timeouts.stream().reduce(0L, Math::max);
         if (setup.script().isEmpty()
-                || judged.asked().isOfElections()
+                || judged.asked().has(Trait.OF_ELECTIONS)
                 || judged.operations().stream().anyMatch(step -> step.invokedNanos() < lastNanos)) {
             return false;
         }

@@ -1,15 +1,20 @@
 package dev.anachron.report.harm;
 
 import dev.anachron.base.Command;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.violation.SessionViolations;
+import dev.anachron.subject.Gravity;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Trait;
 import dev.anachron.workload.username.UsernameWorkload;
 
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,61 +28,12 @@ import java.util.stream.Stream;
  */
 public record Harm(Subject subject) {
 
-    /** Harm that lasts and that clients see, the gravest first. */
-    static final List<Subject> LASTING = List.of(
-            Known.AGREEMENT,
-            Known.INTEGRITY,
-            Known.VALIDITY,
-            Known.LOST_WRITES,
-            Known.DURABILITY,
-            Known.MISSING_MONEY,
-            Known.NO_OVERDRAFT,
-            Known.LOST_UPDATES,
-            Known.MUTUAL_EXCLUSION,
-            Known.DOUBLE_CLAIMS,
-            Known.SURPLUS_ADDITIONS,
-            Known.LOST_ADDITIONS,
-            Known.LOST_ITEMS,
-            Known.RETURNED_ITEMS,
-            Known.CONVERGENCE,
-            Known.READ_UNCOMMITTED,
-            Known.CURSOR_STABILITY);
-
-    /** Broken rules of the nodes, which lead to such harm sooner or later. */
-    static final List<Subject> NODE_RULES = List.of(
-            Known.ELECTION_SAFETY,
-            Known.STATE_MACHINE_SAFETY,
-            Known.LEADER_COMPLETENESS,
-            Known.LOG_MATCHING,
-            Known.LEADER_APPEND_ONLY,
-            Known.TOKEN_ORDER,
-            Known.SESSION_LIFETIME,
-            Known.NO_EXCEPTIONS,
-            Known.NO_STORMS);
-
-    /** Wrong or missing answers. A weak model comes before those that imply it. */
-    private static final List<Subject> TRANSIENT = List.of(
-            Known.TERMINATION,
-            Known.READ_COMMITTED,
-            Known.CONSTANT_TOTAL,
-            Known.MONOTONIC_ATOMIC_VIEW,
-            Known.READ_ATOMIC,
-            Known.TRANSACTIONAL_CAUSAL,
-            Known.SNAPSHOT_ISOLATION,
-            Known.SERIALIZABLE,
-            Known.STRICT_SERIALIZABLE,
-            Known.MONOTONIC_READS,
-            Known.STALE_READS,
-            Known.SINGLE_SYSTEM_IMAGE,
-            Known.READ_YOUR_WRITES,
-            Known.LINEARIZABLE);
-
-    static final List<Subject> ORDER =
-            Stream.of(LASTING, NODE_RULES, TRANSIENT).flatMap(List::stream).toList();
-
-    /** The errors that are counted in the last read, which may only be out of date. */
-    private static final List<Subject> IN_LAST_READ =
-            List.of(Known.LOST_ADDITIONS, Known.LOST_ITEMS, Known.RETURNED_ITEMS);
+    /** The promises and counts of errors that have a rank. A count precedes an equally grave promise. */
+    static final List<Subject> ORDER = Stream.<Subject>concat(
+                    Measures.ALL.stream(), Arrays.stream(Promise.values()))
+            .filter(subject -> subject.gravity() != Gravity.UNRANKED)
+            .sorted(Comparator.comparing(Subject::gravity))
+            .toList();
 
     /** Lists all harm of a run, the gravest first. Promises without a rank come last. */
     public static List<Harm> of(Judged judged) {
@@ -97,8 +53,8 @@ public record Harm(Subject subject) {
     }
 
     private static boolean happened(Judged judged, Subject subject) {
-        if (subject.is(Known.CURSOR_STABILITY)
-                && Findings.number(judged, Known.LOST_UPDATES) == 0) {
+        if (subject.is(Promise.CURSOR_STABILITY)
+                && Findings.number(judged, Measures.LOST_UPDATES) == 0) {
             return false; // a transaction decided by an old value, but the store did the sums
         }
         if (SessionViolations.PROMISES.contains(subject)) {
@@ -111,13 +67,14 @@ public record Harm(Subject subject) {
         if (Double.isNaN(count) || count == 0) {
             return false;
         }
-        if (subject.is(Known.DOUBLE_CLAIMS)) {
+        if (subject.is(Measures.DOUBLE_CLAIMS)) {
             return claimsNames(judged);
         }
-        if (IN_LAST_READ.contains(subject)) {
-            return !(Findings.number(judged, Known.STALE_READS) > 0)
-                    || judged.variant().expects(subject.key())
-                    || isKept(judged, Known.CONVERGENCE);
+        if (subject.gravity() == Gravity.WRONG_LAST_READ) {
+            // The last read may only be out of date.
+            return !(Findings.number(judged, Measures.STALE_READS) > 0)
+                    || judged.variant().expects(subject)
+                    || isKept(judged, Promise.CONVERGENCE);
         }
         return subject.brokenByEach().filter(promise -> isKept(judged, promise)).isEmpty();
     }
@@ -132,9 +89,9 @@ public record Harm(Subject subject) {
 
     /** Whether a reader may be told that no write was lost. A lost update is no lost write, but would sound like one. */
     public static boolean lostNothing(Judged judged) {
-        return Findings.number(judged, Known.LOST_WRITES) == 0
-                && !(Findings.number(judged, Known.LOST_UPDATES) > 0)
-                && isKept(judged, Known.DURABILITY);
+        return Findings.number(judged, Measures.LOST_WRITES) == 0
+                && !(Findings.number(judged, Measures.LOST_UPDATES) > 0)
+                && isKept(judged, Promise.DURABILITY);
     }
 
     /** Whether the promise was put to the test and held. */
@@ -147,11 +104,11 @@ public record Harm(Subject subject) {
 
     /** Whether this harm is more than a wrong answer. */
     public boolean isGrave() {
-        return isLasting() || NODE_RULES.contains(subject);
+        return subject.gravity().extent() != Gravity.Extent.TRANSIENT;
     }
 
     public boolean isLasting() {
-        return LASTING.contains(subject);
+        return subject.gravity().extent() == Gravity.Extent.LASTING;
     }
 
     /** The promise whose violation explains this harm. */
@@ -162,6 +119,6 @@ public record Harm(Subject subject) {
     /** Whether a measure or promise names the same harm. */
     public boolean isAbout(Subject other) {
         return promise().equals(other.toldBy())
-                || (subject.isOfLostUpdates() && other.isOfLostUpdates());
+                || (subject.has(Trait.OF_LOST_UPDATES) && other.has(Trait.OF_LOST_UPDATES));
     }
 }

@@ -1,9 +1,10 @@
 package dev.anachron.report.harm;
 
+import dev.anachron.check.Measures;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.measure.LongestOutage;
+import dev.anachron.subject.Gravity;
+import dev.anachron.subject.Subject;
 
 import java.util.Collection;
 import java.util.List;
@@ -23,9 +24,8 @@ public final class NamedHarms {
 
     /** The harms to name for a sweep, in which these errors were counted. */
     public static List<Subject> of(
-            List<Subject> counted, Collection<String> violated, boolean longOutage) {
-        List<Subject> all = Stream.concat(counted.stream(), violated.stream().map(Subject::named))
-                .toList();
+            List<Subject> counted, Collection<Subject> violated, boolean longOutage) {
+        List<Subject> all = Stream.concat(counted.stream(), violated.stream()).toList();
         return worthNaming(
                 Stream.concat(Harm.ORDER.stream().filter(all::contains), all.stream())
                         .distinct()
@@ -36,12 +36,13 @@ public final class NamedHarms {
 
     /** The harms worth naming. Lasting harm says more than the broken rules that led to it. */
     private static List<Subject> worthNaming(
-            List<Subject> all, Collection<String> violated, boolean longOutage) {
-        List<String> promises = BrokenPromises.named(violated);
-        boolean lasting = all.stream().anyMatch(Harm.LASTING::contains);
+            List<Subject> all, Collection<Subject> violated, boolean longOutage) {
+        List<Subject> promises = BrokenPromises.named(violated);
+        boolean lasting = all.stream().map(Harm::new).anyMatch(Harm::isLasting);
         Stream<Subject> named = all.stream()
-                .filter(subject -> subject.countsErrors() || promises.contains(subject.key()))
-                .filter(subject -> !(lasting && Harm.NODE_RULES.contains(subject)));
-        return (longOutage ? Stream.concat(named, Stream.of(Known.OUTAGE)) : named).toList();
+                .filter(subject -> subject.countsErrors() || promises.contains(subject))
+                .filter(subject ->
+                        !(lasting && subject.gravity().extent() == Gravity.Extent.NODE_RULE));
+        return (longOutage ? Stream.concat(named, Stream.of(Measures.OUTAGE)) : named).toList();
     }
 }

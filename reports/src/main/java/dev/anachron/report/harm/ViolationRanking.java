@@ -3,9 +3,10 @@ package dev.anachron.report.harm;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
 import dev.anachron.report.Limits;
-import dev.anachron.report.Subject;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Trait;
 
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class ViolationRanking {
     /** The broken promises and exceeded limits, ranked for the finding that is shown. */
     public static List<Finding> of(Judged judged) {
         Finding selected = judged.selected();
-        boolean asks = !judged.setup().measuring().about().isEmpty();
+        boolean asks = !judged.asked().is(Subject.NONE);
         return of(judged, selected == null || asks ? judged.asked() : selected.subject());
     }
 
@@ -67,7 +68,7 @@ public final class ViolationRanking {
         boolean promise = Findings.named(judged, name).isPresent();
         if (judged.isUnmet(finding)) {
             return Reason.UNMET;
-        } else if (name.is(Known.NO_STORMS)) {
+        } else if (name.is(Promise.NO_STORMS)) {
             return Reason.STORM;
         } else if (promise && name.equals(subject.toldBy())) {
             return Reason.ASKED;
@@ -78,7 +79,7 @@ public final class ViolationRanking {
             return Reason.GRAVE;
         } else if (name.equals(subject)) {
             return Reason.ASKED_LIMIT;
-        } else if (name.isOfWaits()) {
+        } else if (name.has(Trait.OF_WAITS)) {
             return Reason.WAIT;
         }
         return promise ? Reason.PROMISE : Reason.LIMIT;

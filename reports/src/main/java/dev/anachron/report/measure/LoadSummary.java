@@ -41,7 +41,7 @@ public final class LoadSummary {
     }
 
     private static String amount(Measure measure, Dossier run) {
-        return MeasureSentences.amount(measure.name(), measure.measurement(run), measure.unit());
+        return MeasureSentences.amount(measure, measure.measurement(run));
     }
 
     /** The groups, the regions and the clients, or as many of these kinds as are few enough to list. */

@@ -5,13 +5,13 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
 import dev.anachron.check.measure.Outage;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
 
 import java.util.List;
 import java.util.Optional;
@@ -46,9 +46,8 @@ public record LongestOutage(Outage outage, boolean atLeast) {
     /** {@code 2.0 s}, or {@code at least 2.0 s}. */
     public String length() {
         return MeasureSentences.amount(
-                Known.OUTAGE.key(),
-                new Measurement(SimTime.toMillis(time().nanos()), atLeast, FailureCount.NONE),
-                "ms");
+                Measures.OUTAGE,
+                new Measurement(SimTime.toMillis(time().nanos()), atLeast, FailureCount.NONE));
     }
 
     /** Whether the longest outage took a second or half of the run, so that a good result must not hide it. */
@@ -61,7 +60,7 @@ public record LongestOutage(Outage outage, boolean atLeast) {
     public static boolean isNotable(Judged judged) {
         return isLong(judged)
                 || (of(judged).isPresent()
-                        && Findings.number(judged, "availability") < 0.9
+                        && Findings.number(judged, Measures.AVAILABILITY) < 0.9
                         && OfferedLoad.showsAvailability(judged));
     }
 

@@ -1,12 +1,12 @@
 package dev.anachron.report.measure;
 
+import dev.anachron.check.Measures;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.text.Texts;
+import dev.anachron.subject.Subject;
 
 import java.util.Optional;
 
@@ -16,9 +16,9 @@ public final class MeasureText {
 
     /** A measure as a text for readers, with a mark such as "at least"; a dash if it has no value. */
     public static String of(Judged judged, Subject measure) {
-        return ShownLatency.of(measure.key(), judged.dossier())
+        return ShownLatency.of(measure, judged.dossier())
                 .map(shown -> shown.isRefused() ? "refused" : shown.value().text())
-                .or(() -> measure.is(Known.OUTAGE) && !OfferedLoad.showsOutages(judged)
+                .or(() -> measure.is(Measures.OUTAGE) && !OfferedLoad.showsOutages(judged)
                         ? LongestOutage.of(judged)
                                 .filter(LongestOutage::atLeast)
                                 .map(LongestOutage::length)

@@ -1,9 +1,11 @@
 package dev.anachron.report.measure;
 
+import dev.anachron.check.Measures;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
+import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
 
 import java.util.stream.Stream;
 
@@ -27,7 +29,7 @@ public final class OfferedLoad {
     public static boolean showsAvailability(Judged judged) {
         return !hasShortScript(judged.setup())
                 || hasWorkload(judged)
-                || asked(judged).anyMatch(Known.AVAILABILITY::equals);
+                || asked(judged).anyMatch(Measures.AVAILABILITY::equals);
     }
 
     /** The length of an outage is a guess between a few scripted steps, so it too is shown only to those who ask for it. */
@@ -36,13 +38,13 @@ public final class OfferedLoad {
     }
 
     public static boolean asksAboutAvailability(Judged judged) {
-        return asked(judged).anyMatch(Subject::isOfAvailability);
+        return asked(judged).anyMatch(subject -> subject.isIn(Family.AVAILABILITY));
     }
 
     /** The measures and promises that the question or an expectation names. */
     public static Stream<Subject> asked(Judged judged) {
         return Stream.concat(
                 Stream.of(judged.asked()),
-                judged.variant().expectations().stream().map(Subject::of));
+                judged.variant().expectations().stream().map(Expectation::subject));
     }
 }

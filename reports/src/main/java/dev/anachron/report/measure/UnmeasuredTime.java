@@ -1,13 +1,14 @@
 package dev.anachron.report.measure;
 
 import dev.anachron.base.Interval;
-import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.check.measure.Outage;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Measuring;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
@@ -32,9 +33,9 @@ public final class UnmeasuredTime {
 
     /** {@code (measured only from 2 s to 10 s)} after a space, if the window hides something of this measure; mostly empty. */
     public static String suffix(Judged judged, Subject measure) {
-        boolean ofLeaders = measure.whole().is(Known.LEADER_CHANGES);
+        boolean ofLeaders = measure.whole().is(Measures.LEADER_CHANGES);
         return windowText(judged)
-                .filter(_ -> ofLeaders || measure.whole().isOfAvailability())
+                .filter(_ -> ofLeaders || measure.whole().isIn(Family.AVAILABILITY))
                 .filter(_ -> cutsOutage(judged)
                         || unmeasuredStrikes(judged)
                                 .anyMatch(strike ->

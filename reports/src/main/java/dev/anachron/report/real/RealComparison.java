@@ -6,6 +6,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.content.HistoryReport;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 import java.util.Map;
@@ -42,16 +43,17 @@ public record RealComparison(
             SortedMap<String, String> logs,
             String historyEdn,
             long lateNanos) {
-        boolean leftUntested(String promise) {
+        boolean leftUntested(Subject promise) {
             return report.judged().findings().stream()
-                    .anyMatch(finding -> finding.checker().equals(promise)
+                    .anyMatch(finding -> finding.subject().equals(promise)
                             && !finding.verdict().tested()
                             && !report.deciding().contains(finding));
         }
     }
 
     /** The verdicts on a promise, run by run. */
-    public record Promise(String name, List<Verdict.Status> real, List<Verdict.Status> simulated) {
+    public record Promise(
+            Subject subject, List<Verdict.Status> real, List<Verdict.Status> simulated) {
         public boolean isDecided() {
             return Stream.of(real, simulated)
                     .allMatch(side ->
@@ -143,7 +145,7 @@ public record RealComparison(
         public List<Promise> promises() {
             return paired(RunSample::verdicts, Promise::new).stream()
                     .filter(promise ->
-                            !runs.stream().allMatch(run -> run.leftUntested(promise.name())))
+                            !runs.stream().allMatch(run -> run.leftUntested(promise.subject())))
                     .toList();
         }
 
@@ -181,7 +183,9 @@ public record RealComparison(
         /** The names of the promises, transactions and numbers on which the sides disagree, without latencies. */
         public List<String> disagreements() {
             return Stream.of(
-                            promises().stream().filter(Promise::disagrees).map(Promise::name),
+                            promises().stream()
+                                    .filter(Promise::disagrees)
+                                    .map(promise -> promise.subject().key()),
                             script().stream().filter(Transaction::disagrees).map(Transaction::name),
                             measurements().stream()
                                     .filter(measurement -> measurement.disagrees()

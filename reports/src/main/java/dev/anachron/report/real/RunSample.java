@@ -3,6 +3,7 @@ package dev.anachron.report.real;
 import dev.anachron.base.Action;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
  * @param faultMissed whether a fault found no target, such as a leader, or waited in vain for its event
  */
 public record RunSample(
-        Map<String, Verdict.Status> verdicts,
+        Map<Subject, Verdict.Status> verdicts,
         Map<Quantity, Double> numbers,
         SortedMap<String, Scripted> script,
         List<Window> windows,

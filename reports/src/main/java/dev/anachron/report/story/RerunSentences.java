@@ -3,20 +3,19 @@ package dev.anachron.report.story;
 import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.check.words.MeasureSentences;
-import dev.anachron.check.words.MeasureWords;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.explain.Causes.Rerun;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Grouping;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.measure.MeasureText;
 import dev.anachron.report.measure.UnmeasuredTime;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 
@@ -80,7 +79,7 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
         return judged.causes(finding).reruns().stream();
     }
 
-    private String measure() {
+    private Subject measure() {
         return judged.causes(finding).measure();
     }
 
@@ -169,35 +168,35 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
 
     /** Whether the reruns measured the number that the finding is about. */
     private boolean measuresFinding() {
-        return Subject.named(measure()).equals(finding.subject());
+        return measure().equals(finding.subject());
     }
 
     private String result(Rerun rerun) {
-        String measure = measure();
+
         if (rerun.status() == Status.UNKNOWN) {
             return "undecided";
         } else if (!measuresFinding()
                 && (rerun.status() == Status.VALID || !(rerun.result().value() > 0))) {
-            return PromiseNouns.of(finding.checker())
+            return finding.subject().noun()
                     + (rerun.status() == Status.VALID ? " holds" : " is violated, too");
         }
-        if (Waits.isLatency(measure) && Double.isInfinite(rerun.result().value())) {
+        if (measure().isIn(Family.LATENCY) && Double.isInfinite(rerun.result().value())) {
             return "requests got no result" + (Double.isInfinite(originalNumber()) ? ", too" : "");
         }
-        Judged.Measured original = judged.measured(measure);
+        Judged.Measured original = judged.measured(measure());
         String inRerun = original.with(rerun.result()).text();
-        Subject subject = Subject.named(measure);
-        String inRun = MeasureText.of(judged, subject);
+        Measure measure = original.measure();
+        String inRun = MeasureText.of(judged, measure);
         double value = rerun.result().value();
         boolean same = inRerun.equals(inRun)
                 || unmarked(original, value).equals(unmarked(original, originalNumber()));
-        boolean inWindow = subject.is(Known.STALE_READS)
+        boolean inWindow = measure.is(Measures.STALE_READS)
                 ? judged.setup().measuring().hasWindow()
-                : subject.isOfAvailability()
+                : measure.isIn(Family.AVAILABILITY)
                         && cost(value) == 0
-                        && !UnmeasuredTime.suffix(judged, Known.OUTAGE).isEmpty();
-        return (subject.is(Known.STALE_READS, Known.LOST_WRITES)
-                        ? Counts.of((long) value, MeasureWords.of(measure).singular())
+                        && !UnmeasuredTime.suffix(judged, Measures.OUTAGE).isEmpty();
+        return (measure.is(Measures.STALE_READS, Measures.LOST_WRITES)
+                        ? Counts.of((long) value, measure.words().singular())
                         : MeasureSentences.withAmount(measure, value, inRerun))
                 + (inWindow ? " in the measuring window" : "")
                 + (same ? ", too" : value == 0 ? "" : " instead of " + inRun);

@@ -19,11 +19,13 @@ import dev.anachron.explain.story.LargestBreach;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
 import dev.anachron.report.Limits;
-import dev.anachron.report.Subject;
 import dev.anachron.report.harm.ViolationRanking;
 import dev.anachron.report.violation.Proof;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Trait;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +38,11 @@ import java.util.stream.Stream;
 public record Stories(Judged judged) {
     /** The promises whose violations clients can see. These always have a story. */
     private static final List<Subject> EXPLAINED = List.of(
-            Known.LINEARIZABLE,
-            Known.MONOTONIC_READS,
-            Known.DURABILITY,
-            Known.MUTUAL_EXCLUSION,
-            Known.NO_EXCEPTIONS);
+            Promise.LINEARIZABLE,
+            Promise.MONOTONIC_READS,
+            Promise.DURABILITY,
+            Promise.MUTUAL_EXCLUSION,
+            Promise.NO_EXCEPTIONS);
 
     /** The stories that were found so far, since answer, picture and transcript all ask for the same ones. */
     private static final Question<Map<Verdict, List<Claim>>> STORIES =
@@ -75,7 +77,7 @@ public record Stories(Judged judged) {
                 .filter(finding -> judged.refuted()
                         && !judged.findings().contains(finding)
                         && finding.subject().equals(judged.asked()))
-                .filter(finding -> !judged.variant().expects(finding.checker()));
+                .filter(finding -> !judged.variant().expects(finding.subject()));
         return Stream.concat(
                         asked,
                         Limits.brokenIn(judged).stream()
@@ -87,16 +89,16 @@ public record Stories(Judged judged) {
 
     /** Whether the limit is about a latency so short that it needs no story. */
     private boolean isQuick(Finding limit) {
-        return limit.subject().isLatency()
-                && Waits.longestNanos(limit.checker(), judged.dossier()) < 20 * SimTime.MILLI;
+        return limit.subject().isIn(Family.LATENCY)
+                && Waits.longestNanos(limit.subject(), judged.dossier()) < 20 * SimTime.MILLI;
     }
 
     private boolean isAlwaysTold(Finding limit) {
-        return limit.subject().is(Known.EMPTY_READS, Known.BELATED_WRITES)
+        return limit.subject().is(Measures.EMPTY_READS, Measures.BELATED_WRITES)
                 || (judged.isUnmet(limit)
                         && !new Proof(judged, limit).operations().isEmpty())
-                || (limit.subject().isOfWaits()
-                        && Waits.hasStory(limit.checker(), judged.dossier()));
+                || (limit.subject().has(Trait.OF_WAITS)
+                        && Waits.hasStory(limit.subject(), judged.dossier()));
     }
 
     /** Whether the trace shows how the finding came about. */
@@ -106,16 +108,16 @@ public record Stories(Judged judged) {
 
     /** A number as a finding, whether or not it exceeds a limit; empty if it has no story. */
     public Optional<Finding> explainedNumber(Subject subject) {
-
         return Lists.first(Limits.brokenIn(judged), limit -> limit.subject().equals(subject))
-                .or(() -> Measures.named(subject.key())
-                        .flatMap(measure -> Limits.broken(judged, zeroLimit(measure, subject))))
+                .or(() -> subject instanceof Measure measure
+                        ? Limits.broken(judged, zeroLimit(measure))
+                        : Optional.empty())
                 .filter(this::hasStory);
     }
 
     /** A limit that every cost above 0 exceeds, as does every number of which more is better. */
-    private static Limit zeroLimit(Measure measure, Subject subject) {
-        return new Limit(measure, subject.key(), number -> number == 0 && !measure.moreIsBetter());
+    private static Limit zeroLimit(Measure measure) {
+        return new Limit(measure, measure.key(), number -> number == 0 && !measure.moreIsBetter());
     }
 
     /** The greatest violation of the promise, if the story is about the first one. */

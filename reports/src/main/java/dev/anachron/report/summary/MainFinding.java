@@ -2,11 +2,11 @@ package dev.anachron.report.summary;
 
 import dev.anachron.base.Interval;
 import dev.anachron.base.Value;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.Violation;
 import dev.anachron.check.measure.ShownLatency;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.EventClaim;
@@ -15,8 +15,6 @@ import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.harm.Harm;
 import dev.anachron.report.harm.ViolationRanking;
 import dev.anachron.report.measure.LongestOutage;
@@ -24,6 +22,10 @@ import dev.anachron.report.story.Stories;
 import dev.anachron.report.violation.Proof;
 import dev.anachron.report.violation.SimilarViolations;
 import dev.anachron.scenario.Told;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Subject.Overall;
 
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +40,7 @@ import java.util.stream.Stream;
 record MainFinding(Judged judged, Subject subject, Told told) {
 
     boolean asksForCost() {
-        return !told.about().isEmpty()
+        return !told.about().is(Subject.NONE)
                 && told.answer().isEmpty()
                 && Findings.measured(judged, subject).isPresent()
                 && !subject.countsErrors();
@@ -49,25 +51,26 @@ record MainFinding(Judged judged, Subject subject, Told told) {
         if (!asksForCost()) {
             return Optional.empty();
         }
-        boolean waited = subject.isLatency()
-                || (subject.is(Known.THROUGHPUT) && LongestOutage.isLong(judged));
+        boolean waited = subject.isIn(Family.LATENCY)
+                || (subject.is(Measures.THROUGHPUT) && LongestOutage.isLong(judged));
         return new Stories(judged)
                 .explainedNumber(subject)
                 .or(() -> waited ? outage() : Optional.empty())
-                .or(() -> subject.is(Known.THROUGHPUT, Known.QUEUE_GROWTH, Known.LONGEST_QUEUE)
+                .or(() -> subject.is(
+                                Measures.THROUGHPUT, Measures.QUEUE_GROWTH, Measures.LONGEST_QUEUE)
                         ? limitingLatency()
                         : Optional.empty());
     }
 
     /** A latency explains a throughput or a queue only if requests failed or were skipped. */
     private Optional<Finding> limitingLatency() {
-        return Stream.of("latency.write.p50", "latency.read.p50")
-                .filter(name -> ShownLatency.of(name, judged.dossier())
+        return Stream.of(Measures.WRITE_P50, Measures.READ_P50)
+                .filter(median -> ShownLatency.of(median, judged.dossier())
                         .map(ShownLatency::account)
                         .filter(account -> account.losses().isPresent()
                                 || 10 * account.skipped() >= account.offered())
                         .isPresent())
-                .flatMap(name -> new Stories(judged).explainedNumber(Subject.named(name)).stream())
+                .flatMap(median -> new Stories(judged).explainedNumber(median).stream())
                 .findFirst();
     }
 
@@ -105,7 +108,7 @@ record MainFinding(Judged judged, Subject subject, Told told) {
 
     /** A replacement for a finding that cannot explain the subject. Surplus additions need a story of a repeated request, and staleness is not explained by a read of concurrent values. */
     private Optional<Finding> replacement(Finding first) {
-        if (subject.is(Known.SURPLUS_ADDITIONS)) {
+        if (subject.is(Measures.SURPLUS_ADDITIONS)) {
             return Stream.concat(Stream.of(first), ViolationRanking.of(judged, subject).stream())
                     .filter(this::isOfRepetition)
                     .findFirst()
@@ -113,12 +116,12 @@ record MainFinding(Judged judged, Subject subject, Told told) {
                             .explainedNumber(subject)
                             .filter(this::isOfRepetition));
         }
-        return subject.isOfStaleness()
+        return subject.isIn(Family.STALENESS)
                         && story(first)
                                 .all(Conclusion.Unexplained.class)
                                 .anyMatch(unexplained ->
                                         unexplained.operation().value() instanceof Value.Siblings)
-                ? new Stories(judged).explainedNumber(Known.STALENESS_MAX)
+                ? new Stories(judged).explainedNumber(Measures.STALENESS_MAX)
                 : Optional.empty();
     }
 
@@ -131,7 +134,7 @@ record MainFinding(Judged judged, Subject subject, Told told) {
      * struck between the two, or if only the stalest read's story involves a fault.
      */
     private Finding preferringFault(Finding first) {
-        if (!first.subject().is(Known.LINEARIZABLE)
+        if (!first.subject().is(Promise.LINEARIZABLE)
                 || !told.answer().isEmpty()
                 || judged.faults().isEmpty()
                 || !story(first).has(Conclusion.Stale.class)) {
@@ -146,7 +149,7 @@ record MainFinding(Judged judged, Subject subject, Told told) {
                 .anyMatch(fault -> fault.hadEffect() && firstToStalest.contains(fault.atNanos()));
         return laterFault || !isOfFault(first)
                 ? new Stories(judged)
-                        .explainedNumber(Known.STALENESS_MAX)
+                        .explainedNumber(Measures.STALENESS_MAX)
                         .filter(oldest -> laterFault || isOfFault(oldest))
                         .orElse(first)
                 : first;
@@ -154,7 +157,7 @@ record MainFinding(Judged judged, Subject subject, Told told) {
 
     /** Whether the finding is a stale read that nobody asked about, and that came before every fault. */
     private boolean isOrdinaryLag(Finding finding) {
-        return told.about().isEmpty()
+        return told.about().is(Subject.NONE)
                 && told.answer().isEmpty()
                 && judged.expectations().isEmpty()
                 && story(finding).has(Conclusion.Stale.class)
@@ -175,7 +178,7 @@ record MainFinding(Judged judged, Subject subject, Told told) {
     private boolean explains(Finding violation, Set<Integer> errors) {
         return judged.findings().contains(violation)
                 && (violation.subject().equals(subject.toldBy())
-                        || (!subject.is(Known.RETURNED_ITEMS)
+                        || (!subject.is(Measures.RETURNED_ITEMS)
                                 && new Stories(judged).explains(violation)
                                 && new Proof(judged, violation)
                                         .operations().stream()
@@ -186,11 +189,11 @@ record MainFinding(Judged judged, Subject subject, Told told) {
     private Optional<Finding> findingOfCount(int errors) {
         return SimilarViolations.example(judged.dossier(), subject)
                 .map(example -> Verdict.invalid(
-                        errors + " " + MeasureWords.of(subject.key()).after(errors) + ".", example))
+                        errors + " "
+                                + judged.measured(subject).measure().words().after(errors) + ".",
+                        example))
                 .map(verdict -> new Finding(
-                        subject.key(),
-                        MeasureWords.label(subject.key()),
-                        verdict.with(new Violation.Exceeded(subject.key()))));
+                        subject, subject.label(), verdict.with(new Violation.Exceeded(subject))));
     }
 
     /** Whether a variant that avoids the question's error should still tell this violation: only if it is expected, refutes an expectation, or comes with grave harm. */
@@ -208,19 +211,19 @@ record MainFinding(Judged judged, Subject subject, Told told) {
     }
 
     Optional<Finding> outage() {
-        return new Stories(judged).explainedNumber(Known.OUTAGE);
+        return new Stories(judged).explainedNumber(Measures.OUTAGE);
     }
 
     /** A short outage, an abort or an expected number answers "What happens?", although it breaks nothing. */
     Optional<Finding> incident() {
-        if (!subject.is(Known.OUTCOME)) {
-            return told.answer().isEmpty() || subject.is(Known.ABORTS)
+        if (!subject.is(Overall.OUTCOME)) {
+            return told.answer().isEmpty() || subject.is(Measures.ABORTS)
                     ? new Stories(judged).explainedNumber(subject)
                     : Optional.empty();
         }
         return LongestOutage.of(judged).isPresent()
                 ? outage()
-                : new Stories(judged).explainedNumber(Known.ABORTS);
+                : new Stories(judged).explainedNumber(Measures.ABORTS);
     }
 
     private Claims story(Finding finding) {

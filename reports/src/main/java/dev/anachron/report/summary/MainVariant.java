@@ -1,13 +1,14 @@
 package dev.anachron.report.summary;
 
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.harm.ViolationRanking;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Told;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -69,7 +70,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
 
     /** Replaces the first wrong variant by one that breaks the same promises with far older reads. */
     private int stalest(int first, List<Integer> all) {
-        if (!told.answer().isEmpty() || !variants.get(first).subject().isOfStaleness()) {
+        if (!told.answer().isEmpty() || !variants.get(first).subject().isIn(Family.STALENESS)) {
             return first;
         }
         return all.stream()
@@ -80,12 +81,12 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
                 .orElse(first);
     }
 
-    private List<String> brokenPromises(int index) {
+    private List<Subject> brokenPromises(int index) {
         return run(index).brokenPromises();
     }
 
     private double maxStaleness(int index) {
-        return Findings.number(run(index), Known.STALENESS_MAX);
+        return Findings.number(run(index), Measures.STALENESS_MAX);
     }
 
     /** A greater cost is worse for clients. */
@@ -96,7 +97,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
         Judged judged = run(index);
         Subject subject = variants.get(index).subject();
         Subject measure =
-                Findings.measured(judged, subject).isPresent() ? subject : Known.AVAILABILITY;
+                Findings.measured(judged, subject).isPresent() ? subject : Measures.AVAILABILITY;
         double value = Findings.compared(judged, measure);
 
         return Double.isNaN(value) ? 0 : Findings.costOfVariant(measure, value);

@@ -2,12 +2,12 @@ package dev.anachron.report.summary;
 
 import dev.anachron.base.Lists;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Subject;
 import dev.anachron.report.summary.TopicTable.Row;
 import dev.anachron.report.violation.Focus;
 import dev.anachron.report.warning.Warning;
 import dev.anachron.report.warning.Warnings;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.subject.Subject;
 
 import java.util.LinkedHashMap;
 import java.util.List;

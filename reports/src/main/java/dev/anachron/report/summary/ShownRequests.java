@@ -4,6 +4,7 @@ import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Violation;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Outage;
@@ -13,13 +14,15 @@ import dev.anachron.history.Overlaps;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.harm.Harm;
 import dev.anachron.report.measure.LongestOutage;
 import dev.anachron.report.measure.OfferedLoad;
 import dev.anachron.report.violation.Focus;
 import dev.anachron.report.violation.Proof;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Trait;
 import dev.anachron.trace.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,14 +42,14 @@ public final class ShownRequests {
 
     /** The subjects that concern the final state of a run, and so are shown by its last read. */
     static final List<Subject> OF_END = List.of(
-            Known.NOTHING_LOST,
-            Known.CONVERGENCE,
-            Known.DURABILITY,
-            Known.LOST_WRITES,
-            Known.LOST_ADDITIONS,
-            Known.SURPLUS_ADDITIONS,
-            Known.LOST_ITEMS,
-            Known.RETURNED_ITEMS);
+            Promise.NOTHING_LOST,
+            Promise.CONVERGENCE,
+            Promise.DURABILITY,
+            Measures.LOST_WRITES,
+            Measures.LOST_ADDITIONS,
+            Measures.SURPLUS_ADDITIONS,
+            Measures.LOST_ITEMS,
+            Measures.RETURNED_ITEMS);
 
     private ShownRequests() {}
 
@@ -111,13 +114,13 @@ public final class ShownRequests {
 
     /** The last read if the question is about the end; the request that took as long as the measure says; or else one of median latency among those under the most faults. */
     public static Optional<Operation> typical(Judged judged, Subject subject) {
-        boolean latency = subject.isLatency();
+        boolean latency = subject.isIn(Family.LATENCY);
         // Scripts and locks have no typical request, and no single one shows availability or
         // elections.
-        if (subject.isOfWholeRun()
+        if (subject.has(Trait.OF_WHOLE_RUN)
                 || (!latency && LongestOutage.queuesForLocks(judged))
                 || !(latency
-                        || subject.is(Known.MESSAGES_PER_OPERATION)
+                        || subject.is(Measures.MESSAGES_PER_OPERATION)
                         || OfferedLoad.hasWorkload(judged))) {
             return Optional.empty();
         }
@@ -130,7 +133,7 @@ public final class ShownRequests {
                 run.history().operations(), operation -> operation.ok() && run.counts(operation));
         List<Operation> candidates =
                 latency ? answered : ofClientWithOutage(underMostFaults(answered, run), run);
-        boolean reads = OperationLatency.named(subject.key())
+        boolean reads = OperationLatency.of(subject)
                 .map(OperationLatency::reads)
                 .orElse(
                         isAboutReads(judged, subject)
@@ -194,7 +197,7 @@ public final class ShownRequests {
 
     /** Reads show whether a consistency model held. Writes show what would be lost, or what a rule of the nodes protects. */
     private static boolean isAboutReads(Judged judged, Subject subject) {
-        return subject.isOfStaleness()
+        return subject.isIn(Family.STALENESS)
                 || (Findings.named(judged, subject).isPresent() && !new Harm(subject).isGrave());
     }
 

@@ -1,12 +1,10 @@
 package dev.anachron.report.summary;
 
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.harm.BrokenPromises;
 import dev.anachron.report.harm.Harm;
 import dev.anachron.report.harm.ViolationRanking;
@@ -14,6 +12,10 @@ import dev.anachron.report.violation.TwoHolders;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Subject.Overall;
+import dev.anachron.subject.Trait;
 
 import java.util.List;
 import java.util.Optional;
@@ -25,54 +27,55 @@ public final class Subjects {
 
     /**
      * The subject that the author names; otherwise the first number in the scenario's expectations;
-     * otherwise the promise that should break; otherwise {@link Known#OUTCOME}. It does not depend on a run, so it stays the same
+     * otherwise the promise that should break; otherwise {@link Overall#OUTCOME}. It does not depend on a run, so it stays the same
      * when a reader changes a setting.
      */
     public static Subject of(Scenario scenario) {
-        String about = scenario.told().about();
-        return about.isEmpty()
+        Subject about = scenario.told().about();
+        return about.is(Subject.NONE)
                 ? fromExpectations(
                         scenario.variants().stream().map(Variant::expectations).toList())
-                : Subject.named(about);
+                : about;
     }
 
     /** The measure or promise that a subject means in one run. */
     static Subject in(Judged judged, Subject subject) {
-        if (subject.is(Known.OUTCOME)) {
+        if (subject.is(Overall.OUTCOME)) {
             return Harm.of(judged).stream().map(Harm::subject).findFirst().orElse(subject);
-        } else if (subject.is(Known.PROMISES)) {
+        } else if (subject.is(Overall.PROMISES)) {
             return ViolationRanking.of(judged, subject).stream()
                     .filter(Findings.atStake(judged)::contains)
                     .map(Finding::subject)
                     .findFirst()
                     .orElse(subject);
-        } else if (subject.isOfLostUpdates() && Findings.number(judged, Known.LOST_UPDATES) > 0) {
-            return Known.LOST_UPDATES;
-        } else if (subject.is(Known.CONVERGED_AFTER) && disagreedTooLong(judged)) {
-            return Known.DIVERGED_FOR;
+        } else if (subject.has(Trait.OF_LOST_UPDATES)
+                && Findings.number(judged, Measures.LOST_UPDATES) > 0) {
+            return Measures.LOST_UPDATES;
+        } else if (subject.is(Measures.CONVERGED_AFTER) && disagreedTooLong(judged)) {
+            return Measures.DIVERGED_FOR;
         }
         // Only the story of a lost write names the mechanism.
-        boolean lost = subject.is(Known.NOTHING_LOST)
-                && Findings.is(judged, Known.DURABILITY, Status.INVALID)
-                && Findings.number(judged, Known.LOST_WRITES) > 0;
-        return lost ? Known.LOST_WRITES : subject;
+        boolean lost = subject.is(Promise.NOTHING_LOST)
+                && Findings.is(judged, Promise.DURABILITY, Status.INVALID)
+                && Findings.number(judged, Measures.LOST_WRITES) > 0;
+        return lost ? Measures.LOST_WRITES : subject;
     }
 
     /** The key {@code converge-within} bounds two measures, and this one may fail alone. */
     private static boolean disagreedTooLong(Judged judged) {
         return judged.expectations().stream()
                 .anyMatch(met ->
-                        met.refuted() && Subject.of(met.expectation()).is(Known.DIVERGED_FOR));
+                        met.refuted() && met.expectation().subject().is(Measures.DIVERGED_FOR));
     }
 
     /** The promises that a run broke, beginning with the violation that matters most for this subject. */
-    public static List<String> brokenPromises(Judged judged, Subject subject) {
-        List<String> violated = judged.brokenPromises();
+    public static List<Subject> brokenPromises(Judged judged, Subject subject) {
+        List<Subject> violated = judged.brokenPromises();
         if (violated.isEmpty()) {
             return List.of();
         }
         List<Finding> ranked = ViolationRanking.ofPromises(judged, in(judged, subject));
-        Stream<String> first = ranked.stream().limit(1).map(Finding::checker);
+        Stream<Subject> first = ranked.stream().limit(1).map(Finding::subject);
         return Stream.concat(first, BrokenPromises.named(violated).stream())
                 .distinct()
                 .toList();
@@ -80,17 +83,17 @@ public final class Subjects {
 
     /** Whether the run has the error that the subject names; unknown for a cost, such as a latency. */
     public static Status status(Judged judged, Subject subject) {
-        if (subject.is(Known.OUTCOME)) {
+        if (subject.is(Overall.OUTCOME)) {
             return TwoHolders.of(judged).isPresent() ? Status.INVALID : Status.UNKNOWN;
-        } else if (subject.is(Known.PROMISES)) {
+        } else if (subject.is(Overall.PROMISES)) {
             return Findings.allHold(Findings.atStake(judged)) ? Status.VALID : Status.UNKNOWN;
         } else if (!subject.countsErrors()) {
-            return Findings.status(judged, subject.key()).orElse(Status.UNKNOWN);
+            return Findings.status(judged, subject).orElse(Status.UNKNOWN);
         }
         double count = Findings.number(judged, subject);
         if (count == 0) {
             return subject.brokenByEach()
-                    .flatMap(promise -> Findings.status(judged, promise.key()))
+                    .flatMap(promise -> Findings.status(judged, promise))
                     .orElse(Status.VALID);
         }
         return Double.isNaN(count) ? Status.UNKNOWN : Status.INVALID;
@@ -103,7 +106,7 @@ public final class Subjects {
     static Subject promise(List<Judged> variants) {
         return firstExpected(variants, Expectation.Violated.class)
                 .or(() -> firstExpected(variants, Expectation.Holds.class))
-                .orElse(Known.LINEARIZABLE);
+                .orElse(Promise.LINEARIZABLE);
     }
 
     private static Optional<Subject> firstExpected(
@@ -111,8 +114,8 @@ public final class Subjects {
         return variants.stream()
                 .flatMap(judged -> judged.variant().expectations().stream())
                 .filter(expectation -> demand.isInstance(expectation.demand()))
-                .map(Subject::of)
-                .filter(subject -> !subject.isOfRaftSafety())
+                .map(Expectation::subject)
+                .filter(subject -> !subject.has(Trait.RAFT_SAFETY))
                 .findFirst();
     }
 
@@ -122,7 +125,7 @@ public final class Subjects {
                 .flatMap(List::stream)
                 .limit(1)
                 .filter(expectation -> expectation.demand().aboutNumber())
-                .map(Subject::of)
+                .map(Expectation::subject)
                 .findFirst();
         if (first.isPresent()) {
             return first.get();
@@ -140,15 +143,15 @@ public final class Subjects {
                 .filter(name -> !expectedViolations(variants.getFirst()).isEmpty()
                         || broken.stream().allMatch(names -> names.contains(name)))
                 .findFirst()
-                .map(name ->
-                        MeasureWords.countOf(name.key()).map(Subject::named).orElse(name))
-                .orElse(Known.PROMISES);
+                .map(promise ->
+                        Measures.countOf(promise).<Subject>map(count -> count).orElse(promise))
+                .orElse(Overall.PROMISES);
     }
 
     private static List<Subject> expectedViolations(List<Expectation> expected) {
         return expected.stream()
                 .filter(expectation -> expectation.demand() instanceof Expectation.Violated)
-                .map(Subject::of)
+                .map(Expectation::subject)
                 .toList();
     }
 
@@ -158,8 +161,8 @@ public final class Subjects {
                 .filter(expectation -> expectation.demand().aboutNumber())
                 .findFirst()
                 .or(() -> expectations(variants).findFirst())
-                .map(Subject::of)
-                .orElse(Known.OUTCOME);
+                .map(Expectation::subject)
+                .orElse(Overall.OUTCOME);
     }
 
     private static Stream<Expectation> expectations(List<List<Expectation>> variants) {

@@ -1,6 +1,7 @@
 package dev.anachron.report.summary;
 
 import dev.anachron.base.Command;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
@@ -9,8 +10,6 @@ import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.election.StagedElections;
 import dev.anachron.report.harm.Harm;
 import dev.anachron.report.measure.LongestOutage;
@@ -19,6 +18,11 @@ import dev.anachron.report.story.Stories;
 import dev.anachron.report.violation.Focus;
 import dev.anachron.report.violation.SessionViolations;
 import dev.anachron.scenario.Told;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Subject.Overall;
+import dev.anachron.subject.Trait;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -51,14 +55,14 @@ record TopicTable(Judged judged, Told told, Subject subject, Status status) {
     static TopicTable of(Judged judged, Subject asked, Told told) {
         Subject gravest = Subjects.in(judged, asked);
         // A causal violation contains a stale read. The promises of sessions have their own names.
-        boolean causal = asked.is(Known.OUTCOME)
-                && gravest.is(Known.STALE_READS)
-                && Findings.named(judged, Known.CAUSAL)
+        boolean causal = asked.is(Overall.OUTCOME)
+                && gravest.is(Measures.STALE_READS)
+                && Findings.named(judged, Promise.CAUSAL)
                         .filter(finding ->
                                 Findings.isProven(finding) && missesCause(judged, finding))
                         .isPresent()
                 && SessionViolations.of(judged).findAny().isEmpty();
-        Subject subject = causal ? Known.CAUSAL : gravest;
+        Subject subject = causal ? Promise.CAUSAL : gravest;
         return new TopicTable(judged, told, subject, Subjects.status(judged, subject));
     }
 
@@ -84,7 +88,7 @@ record TopicTable(Judged judged, Told told, Subject subject, Status status) {
                             : Row.of(cost.get(), picture, Lead.SUBJECT));
         } else if (violation.isPresent()) {
             boolean wholeRun =
-                    findings.asksForCost() && subject.isOfWholeRun() && !showsElections();
+                    findings.asksForCost() && subject.has(Trait.OF_WHOLE_RUN) && !showsElections();
             Pictured picture =
                     wholeRun ? new Pictured.OfRun() : new Pictured.OfFinding(violation.get());
             return Optional.of(Row.ofViolation(violation.get(), picture));
@@ -111,12 +115,12 @@ record TopicTable(Judged judged, Told told, Subject subject, Status status) {
             return Row.of(null, pictured(counterpart(mainViolation), null), Lead.SUBJECT);
         }
         if (LongestOutage.isLong(judged)
-                && Findings.measured(judged, Known.OUTAGE).isPresent()) {
+                && Findings.measured(judged, Measures.OUTAGE).isPresent()) {
             Finding outage = findings.outage().orElse(null);
             return Row.of(outage, pictured(null, outage), Lead.OUTAGE);
         }
         Finding incident = findings.incident().orElse(null);
-        if (incident != null && incident.subject().is(Known.OUTAGE)) {
+        if (incident != null && incident.subject().is(Measures.OUTAGE)) {
             return Row.of(incident, asMessages(new Pictured.OfFinding(incident)), Lead.SUBJECT);
         }
         return Row.of(incident, asMessages(pictured(typical(), incident)), Lead.SUBJECT);
@@ -134,17 +138,17 @@ record TopicTable(Judged judged, Told told, Subject subject, Status status) {
     private Pictured asMessages(Pictured picture) {
         Finding finding =
                 picture instanceof Pictured.OfFinding ofFinding ? ofFinding.finding() : null;
-        boolean outage = finding != null && finding.subject().is(Known.OUTAGE);
+        boolean outage = finding != null && finding.subject().is(Measures.OUTAGE);
         Optional<Operation> request = picture instanceof Pictured.OfRequest ofRequest
                 ? Optional.of(ofRequest.request())
                 : Optional.ofNullable(finding)
                         .filter(shown -> outage
                                 ? !LongestOutage.isLong(judged)
-                                : shown.subject().isLatency())
+                                : shown.subject().isIn(Family.LATENCY))
                         .flatMap(shown -> ShownRequests.waiting(judged, shown))
                         .filter(Operation::ok);
         return request.filter(operation -> !(operation.command() instanceof Command.Transaction)
-                        && !subject.isOfWholeRun())
+                        && !subject.has(Trait.OF_WHOLE_RUN))
                 .<Pictured>map(operation -> new Pictured.OfMessages(
                         operation, outage || ShownRequests.OF_END.contains(subject), picture))
                 .orElse(picture);
@@ -153,8 +157,8 @@ record TopicTable(Judged judged, Told told, Subject subject, Status status) {
     /** Messages show how nodes came to agree, and a table of their values does not. */
     private boolean showsSteps() {
         return Steps.isDrawn(judged)
-                && !subject.isOfElections()
-                && !subject.is(Known.AGREEMENT, Known.TERMINATION);
+                && !subject.has(Trait.OF_ELECTIONS)
+                && !subject.is(Promise.AGREEMENT, Promise.TERMINATION);
     }
 
     private boolean showsElections() {
@@ -164,14 +168,14 @@ record TopicTable(Judged judged, Told told, Subject subject, Status status) {
                         || history.operations().isEmpty()
                         || (history.reads().findAny().isEmpty()
                                 && StagedElections.attempts(judged).size() > 1
-                                && !subject.isOfElections()));
+                                && !subject.has(Trait.OF_ELECTIONS)));
     }
 
     /** If nothing is asked and nothing went wrong, the answer begins with "No read was stale". */
     private @Nullable Operation typical() {
         boolean fresh =
-                subject.is(Known.OUTCOME) && Findings.number(judged, Known.STALE_READS) == 0;
-        return ShownRequests.typical(judged, fresh ? Known.STALE_READS : subject)
+                subject.is(Overall.OUTCOME) && Findings.number(judged, Measures.STALE_READS) == 0;
+        return ShownRequests.typical(judged, fresh ? Measures.STALE_READS : subject)
                 .orElse(null);
     }
 

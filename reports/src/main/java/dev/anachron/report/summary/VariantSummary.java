@@ -3,8 +3,8 @@ package dev.anachron.report.summary;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Subject;
 import dev.anachron.report.harm.ViolationRanking;
+import dev.anachron.subject.Subject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

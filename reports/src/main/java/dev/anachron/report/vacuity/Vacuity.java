@@ -1,13 +1,12 @@
 package dev.anachron.report.vacuity;
 
+import dev.anachron.check.Measures;
 import dev.anachron.check.invariant.BindingWrites;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.report.FaultComparison;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
-import dev.anachron.report.Known;
 import dev.anachron.report.Limits;
-import dev.anachron.report.Subject;
 import dev.anachron.report.Unmeasured;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
@@ -25,7 +24,7 @@ public record Vacuity(Judged judged) {
         Stream<String> untested = judged.expectations().stream()
                 .map(Met::expectation)
                 .filter(this::isUntested)
-                .map(expectation -> "nothing put " + expectation.subject() + " to the test");
+                .map(expectation -> "nothing put " + expectation.subject().key() + " to the test");
         Stream<String> unmeasured = judged.expectations().stream()
                 .flatMap(met -> met.unmeasured().stream())
                 .map(Unmeasured::reason)
@@ -84,7 +83,7 @@ public record Vacuity(Judged judged) {
     }
 
     private boolean isUntested(Expectation expectation) {
-        if (Subject.of(expectation).is(Known.STALE_READS, Known.LOST_WRITES)) {
+        if (expectation.subject().is(Measures.STALE_READS, Measures.LOST_WRITES)) {
             return judged.measure(expectation.subject()) == 0
                     && (judged.operations().stream().noneMatch(BindingWrites::isBinding)
                             || hasNoRead(expectation))
@@ -96,7 +95,7 @@ public record Vacuity(Judged judged) {
 
     /** A script's read is a test even without an answer, since a store may withhold the answer to avoid a stale one. */
     private boolean hasNoRead(Expectation expectation) {
-        return Subject.of(expectation).is(Known.STALE_READS)
+        return expectation.subject().is(Measures.STALE_READS)
                 && Staleness.of(judged.dossier()).isEmpty()
                 && judged.setup().script().stream()
                         .noneMatch(step -> step.command().readsOnly());

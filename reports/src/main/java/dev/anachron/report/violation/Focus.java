@@ -1,8 +1,6 @@
 package dev.anachron.report.violation;
 
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.words.MeasureWords;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
@@ -26,12 +24,12 @@ public record Focus(
 
     /** Whether the focus is about a measure, not about a promise. */
     public boolean isNumber(Judged judged) {
-        return Findings.measured(judged, finding.checker()).isPresent();
+        return Findings.measured(judged, finding.subject()).isPresent();
     }
 
     /** Whether a promise broke or an error happened, as opposed to a wait or a cost. */
     public boolean isError(Judged judged) {
-        return !isNumber(judged) || MeasureWords.countsErrors(finding.checker());
+        return !isNumber(judged) || finding.subject().countsErrors();
     }
 
     public static Focus of(Finding finding, Judged judged) {
@@ -52,7 +50,7 @@ public record Focus(
 
     /** The verdict in one line. A promise is named first; the verdict on a number already names its measure. */
     public String heading(Judged judged) {
-        return (isNumber(judged) ? "" : PromiseNouns.of(finding.checker()) + ": ")
+        return (isNumber(judged) ? "" : finding.subject().noun() + ": ")
                 + finding.verdict().reason();
     }
 }

@@ -4,8 +4,8 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class SessionViolations {
     /** The promises whose violation a single client can see. */
     public static final List<Subject> PROMISES =
-            List.of(Known.READ_YOUR_WRITES, Known.MONOTONIC_READS);
+            List.of(Promise.READ_YOUR_WRITES, Promise.MONOTONIC_READS);
 
     private SessionViolations() {}
 
@@ -26,14 +26,14 @@ public final class SessionViolations {
         return PROMISES.stream()
                 .filter(promise -> Findings.named(judged, promise)
                         .filter(finding -> finding.status() == Status.INVALID)
-                        .filter(finding -> judged.variant().expects(promise.key())
-                                || isOldAnswer(finding, judged))
+                        .filter(finding ->
+                                judged.variant().expects(promise) || isOldAnswer(finding, judged))
                         .isPresent());
     }
 
     private static boolean isOldAnswer(Finding finding, Judged judged) {
         if (finding.verdict().evidence().isEmpty()
-                || (finding.subject().is(Known.MONOTONIC_READS)
+                || (finding.subject().is(Promise.MONOTONIC_READS)
                         && !SimilarViolations.backwards(judged).isEmpty())) {
             return true;
         }

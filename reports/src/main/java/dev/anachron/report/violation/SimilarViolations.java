@@ -21,8 +21,8 @@ import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,14 +57,14 @@ public final class SimilarViolations {
         }
         Operation wrong = focus.wrong();
         boolean isClaim = wrong != null && wrong.command() instanceof Command.PutIfAbsent;
-        Set<Integer> counted =
-                counted(dossier, isClaim ? Known.DOUBLE_CLAIMS : focus.finding().subject());
+        Set<Integer> counted = counted(
+                dossier, isClaim ? Measures.DOUBLE_CLAIMS : focus.finding().subject());
         if (!counted.isEmpty()) {
             return List.copyOf(counted);
         }
         if (back(dossier, focus)) {
             Set<Integer> ofOneClient = MonotonicReads.wentBack(dossier);
-            if (focus.finding().subject().is(Known.MONOTONIC_READS)) {
+            if (focus.finding().subject().is(Promise.MONOTONIC_READS)) {
                 return List.copyOf(ofOneClient);
             }
             Set<Integer> all = new TreeSet<>(ofOneClient);
@@ -88,10 +88,7 @@ public final class SimilarViolations {
     }
 
     private static Stream<CountedErrors> counting(Subject measure) {
-        return Measures.ALL.stream()
-                .filter(known -> known.name().equals(measure.key()))
-                .filter(CountedErrors.class::isInstance)
-                .map(CountedErrors.class::cast);
+        return measure instanceof CountedErrors errors ? Stream.of(errors) : Stream.empty();
     }
 
     private static List<Integer> stale(Dossier dossier) {
@@ -111,7 +108,7 @@ public final class SimilarViolations {
 
     /** Whether the error is about reads that went back, not about lost writes. */
     public static boolean back(Dossier dossier, Focus focus) {
-        return focus.finding().subject().is(Known.MONOTONIC_READS)
+        return focus.finding().subject().is(Promise.MONOTONIC_READS)
                 || (focus.inverted() && stale(dossier).isEmpty());
     }
 
@@ -155,7 +152,7 @@ public final class SimilarViolations {
      * found the violation, it is the stale read that the story is about.
      */
     public static Set<Integer> backwards(Judged judged) {
-        Finding finding = Findings.named(judged, Known.MONOTONIC_READS).orElse(null);
+        Finding finding = Findings.named(judged, Promise.MONOTONIC_READS).orElse(null);
         if (finding == null || finding.status() != Status.INVALID) {
             return Set.of();
         }

@@ -5,9 +5,11 @@ import dev.anachron.base.Digits;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.check.measure.HiddenOutages;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.measure.QueueGrowth;
+import dev.anachron.check.measure.RequestCount;
 import dev.anachron.check.measure.Requesters;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.requests.ClientDeadline;
@@ -16,7 +18,6 @@ import dev.anachron.check.staleness.UnacknowledgedMisses;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Grouping;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
 import dev.anachron.report.Unmeasured;
 import dev.anachron.report.harm.Harm;
 import dev.anachron.report.measure.LongestOutage;
@@ -26,6 +27,8 @@ import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.report.violation.TwoHolders;
 import dev.anachron.report.warning.Warning.Kind;
 import dev.anachron.spi.ParallelFlush;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.LoadCounts;
 
 import java.util.ArrayList;
@@ -69,12 +72,12 @@ public final class LoadNotices {
                 Kind.TABLE, runs, run -> windowNote(run).filter(_ -> !hasUsualWindow(run))));
         notes.addAll(deadlineNotes(runs));
         skipped(runs.stream()
-                        .mapToDouble(run -> Findings.number(run, "requests.skipped")
-                                / Findings.number(run, "requests.offered")))
+                        .mapToDouble(run -> Findings.number(run, RequestCount.SKIPPED)
+                                / Findings.number(run, RequestCount.OFFERED)))
                 .ifPresent(text -> notes.add(new Warning(Kind.TABLE, text)));
         if (runs.stream()
-                .anyMatch(run -> Findings.number(run, "stale-reads") > 0
-                        && Harm.isKept(run, Known.LINEARIZABLE))) {
+                .anyMatch(run -> Findings.number(run, Measures.STALE_READS) > 0
+                        && Harm.isKept(run, Promise.LINEARIZABLE))) {
             notes.add(new Warning(Kind.TABLE, STALE_YET_LINEARIZABLE));
         } else if (runs.stream().anyMatch(run -> UnacknowledgedMisses.count(run.dossier()) > 0)) {
             notes.add(new Warning(
@@ -82,7 +85,7 @@ public final class LoadNotices {
                     "Stale reads include some that missed a committed but unacknowledged write."));
         }
         if (runs.stream()
-                .anyMatch(run -> Harm.isKept(run, Known.MUTUAL_EXCLUSION)
+                .anyMatch(run -> Harm.isKept(run, Promise.MUTUAL_EXCLUSION)
                         && TwoHolders.of(run).isPresent())) {
             notes.add(
                     new Warning(
@@ -144,7 +147,7 @@ public final class LoadNotices {
 
     /** A note on how availability was counted if the whole run is measured: a script's steps, or the wait for a first leader. Mostly empty. */
     private static Optional<String> wholeRunNote(Judged judged) {
-        if (!(Findings.number(judged, "availability") < 1)
+        if (!(Findings.number(judged, Measures.AVAILABILITY) < 1)
                 || !OfferedLoad.showsAvailability(judged)) {
             return Optional.empty();
         } else if (!OfferedLoad.hasWorkload(judged)) {
@@ -201,7 +204,7 @@ public final class LoadNotices {
         }
         // Only a low availability makes readers wonder at the many answered requests.
         if (runs.stream()
-                .anyMatch(run -> OfferedLoad.asked(run).anyMatch(Known.AVAILABILITY::equals)
+                .anyMatch(run -> OfferedLoad.asked(run).anyMatch(Measures.AVAILABILITY::equals)
                         && LongestOutage.isNotable(run))) {
             notes.add(new Warning(
                     Kind.DEFINITION,
@@ -258,8 +261,7 @@ public final class LoadNotices {
     }
 
     private static Optional<Warning> fewSamples(Judged judged) {
-        ShownLatency shown = ShownLatency.of(judged.setup().measuring().about(), judged.dossier())
-                .orElse(null);
+        ShownLatency shown = ShownLatency.of(judged.asked(), judged.dossier()).orElse(null);
         Percentile percentile = shown == null ? null : shown.measure().percentile();
         if (shown == null
                 || percentile == null
@@ -267,8 +269,7 @@ public final class LoadNotices {
                 || shown.counted().count() >= percentile.fewestSamples()
                 || unmeasured(judged)
                         .anyMatch(why -> why instanceof Unmeasured.FewSamples few
-                                && few.measure()
-                                        .equals(judged.setup().measuring().about()))) {
+                                && few.measure().equals(judged.asked()))) {
             return Optional.empty();
         }
         String samples =
@@ -284,7 +285,7 @@ public final class LoadNotices {
      * With locks such a pause is normal, since a client that has had its turn asks nothing more.
      */
     private static Optional<Warning> fewRequests(Judged judged) {
-        if (!judged.asked().isOfAvailability()
+        if (!judged.asked().isIn(Family.AVAILABILITY)
                 || LongestOutage.queuesForLocks(judged)
                 || unmeasured(judged).anyMatch(why -> why instanceof Unmeasured.Unobserved)) {
             return Optional.empty();

@@ -5,9 +5,10 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Subject;
 import dev.anachron.scenario.Setup;
 import dev.anachron.storage.Buffer;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Trait;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
 
@@ -54,13 +55,13 @@ record SurvivingWrites(Judged judged) {
     }
 
     private static boolean mayAskForLosses(Judged judged) {
-        String about = judged.setup().measuring().about();
-        return about.isEmpty() || Subject.named(about).showsLosses();
+        return judged.asked().is(Subject.NONE) || judged.asked().has(Trait.SHOWS_LOSSES);
     }
 
     private static boolean missesLosses(Judged judged) {
         return judged.expectations().stream()
-                .anyMatch(met -> met.refuted() && Subject.of(met.expectation()).showsLosses());
+                .anyMatch(met ->
+                        met.refuted() && met.expectation().subject().has(Trait.SHOWS_LOSSES));
     }
 
     private Stream<String> clues(boolean cutsPower) {

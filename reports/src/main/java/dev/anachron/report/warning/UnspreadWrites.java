@@ -1,11 +1,12 @@
 package dev.anachron.report.warning;
 
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 import java.util.Optional;
@@ -13,9 +14,10 @@ import java.util.stream.Stream;
 
 /** Explains why items or additions count as lost in a run that lost no write: the last read lacks them, but another replica still has them. */
 public final class UnspreadWrites {
-    private static final List<Subject> COUNTS = List.of(Known.LOST_ITEMS, Known.LOST_ADDITIONS);
+    private static final List<Subject> COUNTS =
+            List.of(Measures.LOST_ITEMS, Measures.LOST_ADDITIONS);
     private static final List<Subject> OF_ALL_REPLICAS =
-            List.of(Known.LOST_WRITES, Known.DURABILITY);
+            List.of(Measures.LOST_WRITES, Promise.DURABILITY);
 
     private UnspreadWrites() {}
 
@@ -28,12 +30,12 @@ public final class UnspreadWrites {
     }
 
     private static boolean isMissing(Judged judged, Subject subject) {
-        if (subject.is(Known.LOST_ITEMS)) {
+        if (subject.is(Measures.LOST_ITEMS)) {
             return Losses.ofItems(judged.dossier()).findAny().isPresent();
-        } else if (subject.is(Known.LOST_ADDITIONS)) {
+        } else if (subject.is(Measures.LOST_ADDITIONS)) {
             return Losses.ofAdditions(judged.dossier()).findAny().isPresent();
         }
-        return subject.is(Known.NOTHING_LOST)
+        return subject.is(Promise.NOTHING_LOST)
                 && Findings.named(judged, subject)
                         .filter(finding -> finding.status() == Verdict.Status.INVALID)
                         .isPresent();
@@ -41,10 +43,10 @@ public final class UnspreadWrites {
 
     /** The whole reason, if the scenario asks about losses. */
     static Optional<Warning> notice(Judged judged) {
-        boolean asked = Stream.of(COUNTS, OF_ALL_REPLICAS, List.<Subject>of(Known.NOTHING_LOST))
+        boolean asked = Stream.of(COUNTS, OF_ALL_REPLICAS, List.<Subject>of(Promise.NOTHING_LOST))
                 .flatMap(List::stream)
-                .anyMatch(subject -> judged.variant().expects(subject.key())
-                        || judged.asked().equals(subject));
+                .anyMatch(subject ->
+                        judged.variant().expects(subject) || judged.asked().equals(subject));
         return asked && Losses.onlyUnspread(judged.dossier())
                 ? Optional.of(
                         new Warning(

@@ -12,14 +12,15 @@ import dev.anachron.history.Operation;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.election.StagedElections;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Trait;
 import dev.anachron.trace.RoleSpan;
 
 import java.util.List;
@@ -104,10 +105,10 @@ final class UntestedQuestion {
 
     /** Warns if the store answered no read for most of the run, and so had few chances to return an old value. */
     private Optional<Warning> readsUnanswered() {
-        if (setup.measuring().about().isEmpty()
+        if (setup.measuring().about().is(Subject.NONE)
                 ? judged.variant().expectations().stream()
                         .limit(1)
-                        .noneMatch(expectation -> Subject.of(expectation).needsOldRead())
+                        .noneMatch(expectation -> expectation.subject().has(Trait.NEEDS_OLD_READ))
                 : !isAboutOldReads()) {
             return Optional.empty();
         }
@@ -132,7 +133,7 @@ final class UntestedQuestion {
 
     private Optional<Warning> noFinalReads() {
         return Findings.named(judged, setup.measuring().about())
-                .filter(finding -> finding.subject().is(Known.CONVERGENCE)
+                .filter(finding -> finding.subject().is(Promise.CONVERGENCE)
                         && !finding.verdict().tested())
                 .map(finding -> Warning.besideAnswer(
                         "To compare the copies in the end, add 'final-reads'."));
@@ -140,15 +141,16 @@ final class UntestedQuestion {
 
     private Optional<Warning> noLaggingReplicaRead() {
         boolean expectationMissed = judged.expectations().stream()
-                .anyMatch(met -> met.refuted() && Subject.of(met.expectation()).needsOldRead());
-        boolean weakOnly = setup.measuring().about().isEmpty()
+                .anyMatch(met ->
+                        met.refuted() && met.expectation().subject().has(Trait.NEEDS_OLD_READ));
+        boolean weakOnly = setup.measuring().about().is(Subject.NONE)
                 && !service.writesAnywhere()
                 && !allReadsAreStrong()
                 && clients().noneMatch(client -> client.policy() instanceof StickyAfterWrite);
         boolean questionUntested =
                 judged.expectations().isEmpty() && (isAboutOldReads() || weakOnly);
         boolean faultsOnly = judged.expectations().isEmpty()
-                && setup.measuring().about().isEmpty()
+                && setup.measuring().about().is(Subject.NONE)
                 && !laggards().isEmpty();
         if (!(expectationMissed || questionUntested || faultsOnly) || hasOldRead()) {
             return Optional.empty();
@@ -295,13 +297,13 @@ final class UntestedQuestion {
     }
 
     private boolean isAboutOldReads() {
-        return judged.asked().needsOldRead();
+        return judged.asked().has(Trait.NEEDS_OLD_READ);
     }
 
     private boolean hasOldRead() {
         return judged.findings().stream()
                         .anyMatch(finding -> finding.status() == Status.INVALID
-                                && finding.subject().needsOldRead())
+                                && finding.subject().has(Trait.NEEDS_OLD_READ))
                 || Staleness.of(judged.dossier()).stream().anyMatch(read -> read.stale());
     }
 }

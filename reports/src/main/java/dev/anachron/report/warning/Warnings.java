@@ -1,8 +1,7 @@
 package dev.anachron.report.warning;
 
-import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Measures;
+import dev.anachron.check.Measure;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
@@ -11,6 +10,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.report.warning.Warning.Kind;
+import dev.anachron.subject.Measuring;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -77,9 +77,11 @@ public final class Warnings {
     }
 
     private static Stream<String> wholeRun(Measuring measuring) {
-        return Measures.named(measuring.about()).stream()
-                .filter(measure -> measuring.hasWindow() && !measure.followsWindow())
-                .map(measure -> "This number covers the whole run, not only the measuring window.");
+        return measuring.hasWindow()
+                        && measuring.about() instanceof Measure measure
+                        && !measure.followsWindow()
+                ? Stream.of("This number covers the whole run, not only the measuring window.")
+                : Stream.empty();
     }
 
     /** Warns if few operations succeeded, since such a run easily keeps every promise. */

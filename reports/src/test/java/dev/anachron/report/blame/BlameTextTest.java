@@ -8,6 +8,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.report.blame.Blame.Suspect;
 import dev.anachron.spi.Message;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.FaultType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,7 +46,7 @@ class BlameTextTest {
             """)
     void allThatCanBeSaid(String faults, String enough, String without, String told) {
         assertThat(BlameText.of(new Blame(
-                        "safe",
+                        Promise.SAFE,
                         suspects(faults),
                         sets(enough),
                         sets(without),
@@ -88,7 +89,8 @@ class BlameTextTest {
                         "was lost",
                         SimTime.MILLI))
                 .toList();
-        Blame blame = new Blame("safe", List.of(), sets("-"), List.of(), false, 9, true, null);
+        Blame blame =
+                new Blame(Promise.SAFE, List.of(), sets("-"), List.of(), false, 9, true, null);
         assertThat(BlameText.of(
                         blame.with(new Missed(missed, others, candidates, candidates > 9, 5))))
                 .isEqualTo(BlameText.of(blame) + " " + told);

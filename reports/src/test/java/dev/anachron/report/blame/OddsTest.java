@@ -3,6 +3,7 @@ package dev.anachron.report.blame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.report.blame.Odds.Point;
+import dev.anachron.subject.Promise;
 import dev.anachron.sweep.Share;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ class OddsTest {
     })
     void aTurnIsAClearStep(long before, long after, long futures, boolean turn) {
         Odds odds = new Odds(
-                "linearizable",
+                Promise.LINEARIZABLE,
                 List.of(
                         new Point(1, new Share(before, futures), List.of()),
                         new Point(2, new Share(after, futures), List.of())));

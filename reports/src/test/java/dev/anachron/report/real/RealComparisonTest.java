@@ -3,6 +3,7 @@ package dev.anachron.report.real;
 import static dev.anachron.check.Verdict.Status.INVALID;
 import static dev.anachron.check.Verdict.Status.UNKNOWN;
 import static dev.anachron.check.Verdict.Status.VALID;
+import static dev.anachron.subject.Promise.LINEARIZABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.report.real.RealComparison.Measurement;
@@ -40,11 +41,11 @@ class RealComparisonTest {
 
     @Test
     void aVerdictDisagreesIfNoSeedGetsIt() {
-        assertThat(new Promise("p", List.of(VALID, INVALID), List.of(VALID)).disagrees())
+        assertThat(new Promise(LINEARIZABLE, List.of(VALID, INVALID), List.of(VALID)).disagrees())
                 .isTrue();
-        assertThat(new Promise("p", List.of(VALID), List.of(INVALID, VALID)).disagrees())
+        assertThat(new Promise(LINEARIZABLE, List.of(VALID), List.of(INVALID, VALID)).disagrees())
                 .isFalse();
-        assertThat(new Promise("p", List.of(UNKNOWN), List.of(VALID)).isDecided())
+        assertThat(new Promise(LINEARIZABLE, List.of(UNKNOWN), List.of(VALID)).isDecided())
                 .isFalse();
     }
 }

@@ -33,12 +33,15 @@ import dev.anachron.result.HistoryJson;
 import dev.anachron.result.InputFiles;
 import dev.anachron.result.ResultFiles;
 import dev.anachron.result.StoredResult;
+import dev.anachron.run.AskedPromises;
 import dev.anachron.run.FileReport;
 import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
 import dev.anachron.run.TransactionJudgement;
 import dev.anachron.run.Version;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -189,7 +192,7 @@ public final class CheckCommand extends Subcommand {
         try {
             HistoryFile.As other =
                     new HistoryFile.As(options.format(), options.type(), value, options.timeUnit());
-            return HistoryJudgement.of(HistoryFile.read(content, other), levels, budget);
+            return HistoryJudgement.of(HistoryFile.read(content, other), asked(), budget);
         } catch (IllFormedHistoryException e) {
             return List.of();
         }
@@ -198,21 +201,21 @@ public final class CheckCommand extends Subcommand {
     private JudgedFile judged(Rereadable content, HistoryFile.As options, Terminal terminal)
             throws IllFormedHistoryException {
         ReadHistory read = FileWords.appliedTo(HistoryFile.read(content, options));
-        levels.forEach(this::checkFitsSingleOperations);
+
         notes.addAll(read.notes());
         List<Finding> unhinted = undecidedIfNoSuccess(
-                read.told().count(Outcome.OK), HistoryJudgement.of(read, levels, budget));
+                read.told().count(Outcome.OK), HistoryJudgement.of(read, asked(), budget));
         // Models that were not asked for are judged only if that costs next to nothing.
         ViolationHints hints = new ViolationHints(
                 read,
                 value -> withInitial(content, options, value),
                 () -> !levels.isEmpty() && SerialOrder.isSmall(read.history())
-                        ? HistoryJudgement.of(read, List.of(), budget)
+                        ? HistoryJudgement.of(read, AskedPromises.ALL, budget)
                         : unhinted);
         List<Finding> findings = Lists.map(unhinted, hints::addedTo);
         return new JudgedFile(
                 findings,
-                HistoryJudgement.deciding(findings, levels),
+                HistoryJudgement.deciding(findings, asked()),
                 new HistoryJson(
                         read.format().text(), read.type().text(), "operations", read.told()::count),
                 () -> new VerdictText(terminal, read),
@@ -232,7 +235,7 @@ public final class CheckCommand extends Subcommand {
     private int conclude(JudgedFile judged, Terminal terminal) throws CannotWriteException {
         List<String> unjudged = brokenInRun.stream()
                 .filter(name -> judged.findings().stream()
-                        .noneMatch(finding -> finding.checker().equals(name)))
+                        .noneMatch(finding -> finding.subject().key().equals(name)))
                 .toList();
         if (levels.isEmpty() && !unjudged.isEmpty()) {
             notes.add("Not judged here, but violated in the run: " + String.join(", ", unjudged)
@@ -283,27 +286,39 @@ public final class CheckCommand extends Subcommand {
 
     /** Checks the name of a level before a long history is read. */
     private void checkLevel(String name) {
-        String stronger = LevelNames.stronger(name);
+        Promise stronger = LevelNames.stronger(name);
         if (stronger != null) {
             throw usage(
                     "--level " + name + " is a level of Elle that is not judged here; it holds if "
-                            + stronger + " does");
+                            + stronger.key() + " does");
         }
         if (TransactionJudgement.level(name) == null) {
             checkName("level", name, allLevels());
         }
     }
 
-    private void checkFitsSingleOperations(String level) {
-        if (!HistoryJudgement.levels().contains(level)) {
-            throw usage("--level " + level + " is a promise about transactions, and " + history
-                    + " has single operations; expected one of "
-                    + String.join(", ", HistoryJudgement.levels()));
-        }
+    /** The promises that {@code --level} names for a history of single operations. */
+    private AskedPromises asked() {
+        return levels.isEmpty()
+                ? AskedPromises.ALL
+                : new AskedPromises.Only(
+                        levels.stream().map(this::ofSingleOperations).toList());
+    }
+
+    private Promise ofSingleOperations(String level) {
+        return Promise.named(level)
+                .filter(HistoryJudgement.PROMISES::contains)
+                .orElseThrow(() -> usage(
+                        "--level " + level + " is a promise about transactions, and " + history
+                                + " has single operations; expected one of "
+                                + String.join(", ", Subject.keys(HistoryJudgement.PROMISES))));
     }
 
     private static List<String> allLevels() {
-        return Lists.concat(HistoryJudgement.levels(), TransactionJudgement.levels());
+        return Stream.concat(
+                        HistoryJudgement.PROMISES.stream(), TransactionJudgement.levels().stream())
+                .map(Promise::key)
+                .toList();
     }
 
     /**
@@ -315,7 +330,7 @@ public final class CheckCommand extends Subcommand {
             throws IllFormedHistoryException, DamagedResultException {
         Single single = levels.isEmpty()
                 ? Single.UNNAMED
-                : levels.stream().noneMatch(HistoryJudgement.levels()::contains)
+                : levels.stream().noneMatch(Subject.keys(HistoryJudgement.PROMISES)::contains)
                         ? Single.ALL
                         : Single.NONE;
         Workload workload = Workload.of(model);
@@ -328,15 +343,15 @@ public final class CheckCommand extends Subcommand {
     }
 
     private JudgedFile judged(ReadTransactions read, Terminal terminal) {
-        List<String> possible = TransactionJudgement.levels(read.workload());
-        List<String> asked = new ArrayList<>();
+        List<Promise> possible = TransactionJudgement.levels(read.workload());
+        List<Promise> asked = new ArrayList<>();
         for (String name : levels) {
-            String level = TransactionJudgement.level(name);
+            Promise level = TransactionJudgement.level(name);
             if (level == null || !possible.contains(level)) {
                 throw usage("--level " + name + " is a promise about "
                         + (level == null ? "single operations" : "banks") + ", and "
                         + history + " has " + read.workload().title()
-                        + "; expected one of " + String.join(", ", possible));
+                        + "; expected one of " + String.join(", ", Subject.keys(possible)));
             }
             asked.add(level);
         }

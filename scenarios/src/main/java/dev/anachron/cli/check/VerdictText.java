@@ -15,11 +15,9 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.lattice.LevelMap;
-import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.Transactions;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.histories.Format;
@@ -31,6 +29,8 @@ import dev.anachron.history.Outcome;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OverallVerdict;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,8 +123,8 @@ final class VerdictText {
             terminal.say("Its values have versions; only the values are judged.");
         }
         terminal.say("");
-        Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        findings.forEach(finding -> verdicts.put(finding.checker(), finding.verdict()));
+        Map<Promise, Verdict> verdicts = Finding.byPromise(findings);
+
         printMap(verdicts);
         printLegend(findings);
         if (hasMap(verdicts)) {
@@ -136,14 +136,14 @@ final class VerdictText {
         }
         // "Nothing lost" is explained even if it held, since only the reason says what was checked.
         findings.stream()
-                .filter(finding -> finding.checker().equals(NothingLost.NAME)
+                .filter(finding -> finding.subject().equals(Promise.NOTHING_LOST)
                         && finding.status() == Status.VALID)
                 .forEach(finding -> printReasons(List.of(finding)));
         Map<String, List<Finding>> byReason = new LinkedHashMap<>();
         findings.stream()
                 .filter(finding -> finding.verdict().status() != Status.VALID)
                 .filter(finding -> !notJudged(finding.verdict()))
-                .filter(finding -> !levels.followsFromWeaker(verdicts, finding.checker()))
+                .filter(finding -> !levels.followsFromWeaker(verdicts, finding.subject()))
                 .forEach(
                         finding -> byReason.computeIfAbsent(reason(finding), _ -> new ArrayList<>())
                                 .add(finding));
@@ -151,13 +151,13 @@ final class VerdictText {
         printConsequences(findings, verdicts);
     }
 
-    private void printOrder(History all, Map<String, Verdict> verdicts) {
-        Predicate<String> holds = model ->
+    private void printOrder(History all, Map<Promise, Verdict> verdicts) {
+        Predicate<Promise> holds = model ->
                 verdicts.containsKey(model) && verdicts.get(model).status() == Status.VALID;
         SerialOrder.of(all, holds).ifPresent(order -> {
             terminal.say("");
-            terminal.say(PromiseNouns.of(order.model()) + " " + terminal.good("holds") + ": "
-                    + order.meaning());
+            terminal.say(
+                    order.model().noun() + " " + terminal.good("holds") + ": " + order.meaning());
             for (int i = 0; i < order.operations().size(); i++) {
                 printItem((i + 1) + ".", 4, all.words().text(order.operations().get(i)));
             }
@@ -172,10 +172,10 @@ final class VerdictText {
     private String conclusion(List<Finding> deciding) {
         OverallVerdict overall = OverallVerdict.of(deciding);
         String names = ": "
-                + (overall.names().size() <= NAMES_AT_MOST
-                        ? Enumerations.all(PromiseNouns.of(overall.names()))
-                        : listed(overall.names()));
-        boolean single = overall.names().size() == 1;
+                + (overall.subjects().size() <= NAMES_AT_MOST
+                        ? Enumerations.all(Subject.nouns(overall.subjects()))
+                        : listed(overall.subjects()));
+        boolean single = overall.subjects().size() == 1;
         return switch (overall.status()) {
             case VALID ->
                 terminal.good("Valid")
@@ -188,11 +188,11 @@ final class VerdictText {
         };
     }
 
-    private String strongest(Map<String, Verdict> verdicts) {
-        List<String> strongest =
+    private String strongest(Map<Promise, Verdict> verdicts) {
+        List<Promise> strongest =
                 levels.strongest(verdicts, verdict -> verdict.tested() && !notJudged(verdict));
         if (!strongest.isEmpty()) {
-            return PromiseNouns.listed(strongest);
+            return String.join(", ", Subject.nouns(strongest));
         }
         if (verdicts.values().stream().anyMatch(verdict -> verdict.status() == Status.UNKNOWN)) {
             return "not known";
@@ -203,27 +203,27 @@ final class VerdictText {
     }
 
     /** Whether there are several models, which are printed as a map of their relations. */
-    private boolean hasMap(Map<String, Verdict> verdicts) {
+    private boolean hasMap(Map<Promise, Verdict> verdicts) {
         return verdicts.keySet().stream().filter(levels::has).count() > 1;
     }
 
-    private void printMap(Map<String, Verdict> verdicts) {
-        Map<String, String> names = new LinkedHashMap<>();
+    private void printMap(Map<Promise, Verdict> verdicts) {
+        Map<Promise, String> names = new LinkedHashMap<>();
         if (hasMap(verdicts)) {
-            drawn(verdicts.keySet()).forEach((name, drawn) -> {
-                if (verdicts.containsKey(name)) {
-                    names.put(name, drawn);
+            drawn(verdicts.keySet()).forEach((promise, drawn) -> {
+                if (verdicts.containsKey(promise)) {
+                    names.put(promise, drawn);
                 }
             });
         }
-        verdicts.keySet().forEach(name -> names.putIfAbsent(name, name));
+        verdicts.keySet().forEach(promise -> names.putIfAbsent(promise, promise.key()));
         int width = names.values().stream().mapToInt(String::length).max().orElse(0);
-        names.forEach((name, drawn) -> terminal.say("  " + padded(drawn, width) + "  "
-                + statusText(Objects.requireNonNull(verdicts.get(name)))));
+        names.forEach((promise, drawn) -> terminal.say("  " + padded(drawn, width) + "  "
+                + statusText(Objects.requireNonNull(verdicts.get(promise)))));
     }
 
-    /** The text on the map for each model, by name. There are many isolation levels, so only those that were checked are shown. */
-    private Map<String, String> drawn(Set<String> judged) {
+    /** The text on the map for each model. There are many isolation levels, so only those that were checked are shown. */
+    private Map<Promise, String> drawn(Set<Promise> judged) {
         return levels == Isolation.MAP ? levels.of(judged).drawn() : levels.drawn();
     }
 
@@ -245,26 +245,26 @@ final class VerdictText {
     }
 
     /** Prints the violations that follow from those of weaker models. */
-    private void printConsequences(List<Finding> findings, Map<String, Verdict> verdicts) {
-        Map<String, List<String>> byCause = new LinkedHashMap<>();
-        Findings.names(findings, Status.INVALID).stream()
-                .filter(name -> levels.followsFromWeaker(verdicts, name))
-                .forEach(name -> levels.brokenBelow(verdicts, name)
+    private void printConsequences(List<Finding> findings, Map<Promise, Verdict> verdicts) {
+        Map<Promise, List<Subject>> byCause = new LinkedHashMap<>();
+        Findings.subjects(findings, Status.INVALID).stream()
+                .filter(promise -> levels.followsFromWeaker(verdicts, promise))
+                .forEach(promise -> levels.brokenBelow(verdicts, promise)
                         .ifPresent(cause -> byCause.computeIfAbsent(cause, _ -> new ArrayList<>())
-                                .add(name)));
+                                .add(promise)));
         if (!byCause.isEmpty()) {
             terminal.say("");
         }
         byCause.forEach((cause, names) -> terminal.say(listed(names) + " "
                 + terminal.bad(Findings.word(Status.INVALID)) + ", too, since "
-                + (names.size() == 1 ? "it implies " : "each implies ") + PromiseNouns.of(cause)
+                + (names.size() == 1 ? "it implies " : "each implies ") + cause.noun()
                 + "."));
     }
 
     /** A list of names, shortened if it is long, since the map shows them all. */
-    private static String listed(List<String> names) {
+    private static String listed(List<Subject> names) {
         return Enumerations.first(
-                names.size() <= NAMES_AT_MOST ? NAMES_AT_MOST : 3, PromiseNouns.of(names));
+                names.size() <= NAMES_AT_MOST ? NAMES_AT_MOST : 3, Subject.nouns(names));
     }
 
     private static boolean untested(Verdict verdict) {
@@ -318,8 +318,8 @@ final class VerdictText {
         Verdict verdict = alike.getFirst().verdict();
         terminal.say("");
         terminal.say(alike.stream()
-                        .map(Finding::checker)
-                        .map(PromiseNouns::of)
+                        .map(Finding::subject)
+                        .map(Subject::noun)
                         .collect(Collectors.joining(", "))
                 + " " + statusText(verdict) + ": " + ControlCharacters.escaped(verdict.reason()));
         List<Evidence> all = verdict.evidence();

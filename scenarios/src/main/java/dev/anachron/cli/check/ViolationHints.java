@@ -9,16 +9,19 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.lattice.LevelMap;
-import dev.anachron.check.lost.NothingLost;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.AskedPromises;
 import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.Judgement;
+import dev.anachron.run.ModelJudgement;
 import dev.anachron.run.Shell;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Trait;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +29,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -64,11 +66,11 @@ final class ViolationHints {
 
     Finding addedTo(Finding finding) {
         Verdict verdict = finding.verdict();
-        if (verdict.status() != Status.INVALID) {
+        if (verdict.status() != Status.INVALID || !(finding.subject() instanceof Promise model)) {
             return finding;
         }
         List<Operation> shown = citedOperations(verdict);
-        String option = optionHint(finding.checker(), shown);
+        String option = optionHint(model, shown);
         List<Operation> failed = shown.stream()
                 .map(answer -> FailedChanges.shownBy(answer, read.history()))
                 .filter(some -> !some.isEmpty())
@@ -79,9 +81,9 @@ final class ViolationHints {
                 .findFirst()
                 .orElse(List.of());
         String advice = failed.isEmpty() ? option : failureHint(failed);
-        boolean proves = isProof(finding.checker(), shown);
+        boolean proves = isProof(model, shown);
         Optional<Verdict> weaker =
-                proves || !advice.isEmpty() ? Optional.empty() : weakerProof(finding.checker());
+                proves || !advice.isEmpty() ? Optional.empty() : weakerProof(model);
         if (weaker.isPresent()) {
             return Judgement.revised(finding, weaker.get());
         }
@@ -104,27 +106,26 @@ final class ViolationHints {
     }
 
     /** The violation of a weaker model whose listed operations prove it, as a verdict on this model. */
-    private Optional<Verdict> weakerProof(String model) {
+    private Optional<Verdict> weakerProof(Promise model) {
         if (!Lattice.has(model)) {
             return Optional.empty();
         }
-        Map<String, Finding> findings = new HashMap<>();
-        Map<String, Verdict> verdicts = new HashMap<>();
-        for (Finding ofModel : allModels.get()) {
-            findings.put(ofModel.checker(), ofModel);
-            verdicts.put(ofModel.checker(), ofModel.verdict());
+        List<Finding> findings = allModels.get();
+        Map<Promise, Verdict> verdicts = Finding.byPromise(findings);
+        for (Promise weaker : Lattice.MAP.allBrokenBelow(verdicts, model).toList()) {
+            for (Finding finding : findings) {
+                if (finding.subject() == weaker
+                        && isProof(weaker, citedOperations(finding.verdict()))) {
+                    return Optional.of(
+                            LevelMap.includesBroken(weaker, addedTo(finding).verdict()));
+                }
+            }
         }
-        return Lattice.MAP
-                .allBrokenBelow(verdicts, model)
-                .map(name -> Objects.requireNonNull(findings.get(name)))
-                .filter(finding -> isProof(finding.checker(), citedOperations(finding.verdict())))
-                .findFirst()
-                .map(finding -> LevelMap.includesBroken(
-                        finding.checker(), addedTo(finding).verdict()));
+        return Optional.empty();
     }
 
     /** Whether these operations alone violate the model. */
-    private boolean isProof(String model, List<Operation> shown) {
+    private boolean isProof(Promise model, List<Operation> shown) {
         List<Operation> alone = new ArrayList<>();
         shown.stream()
                 .distinct()
@@ -134,9 +135,11 @@ final class ViolationHints {
             return true;
         }
         History excerpt = read.history().with(alone);
-        Finding finding = model.equals(NothingLost.NAME)
+        Finding finding = model.equals(Promise.NOTHING_LOST)
                 ? HistoryJudgement.kept(excerpt, read.kept())
-                : HistoryJudgement.of(excerpt, List.of(model), EXCERPT_BUDGET).getFirst();
+                : new ModelJudgement(excerpt, EXCERPT_BUDGET)
+                        .findings(AskedPromises.only(model))
+                        .getFirst();
         return finding.status() == Status.INVALID;
     }
 
@@ -150,7 +153,7 @@ final class ViolationHints {
                 + ", which failed. If an operation may have taken effect, as after a timeout, record it as :info, not :fail.)";
     }
 
-    private String optionHint(String checker, List<Operation> shown) {
+    private String optionHint(Promise model, List<Operation> shown) {
         if (read.type() == ObjectType.QUEUE) {
             // In class, a queue keeps its order.
             return read.format().fromClass()
@@ -158,8 +161,8 @@ final class ViolationHints {
                     : " (That is for a queue that keeps its order; --model unordered-queue is for one that does"
                             + " not.)";
         }
-        return Lists.first(shown, observer -> mayBeInitial(observer, checker))
-                .filter(observer -> initialValueHelps(edn(valueFound(observer)), checker))
+        return Lists.first(shown, observer -> mayBeInitial(observer, model))
+                .filter(observer -> initialValueHelps(edn(valueFound(observer)), model))
                 .map(observer -> " (If " + observer.command().key() + " held "
                         + edn(valueFound(observer))
                         + " before this history began, say --initial "
@@ -182,10 +185,10 @@ final class ViolationHints {
         return observer.isRead() ? observer.value() : Value.NIL;
     }
 
-    private boolean initialValueHelps(String initial, String checker) {
+    private boolean initialValueHelps(String initial, Promise model) {
         return byInitial.computeIfAbsent(initial, judgeWithInitial).stream()
                 .anyMatch(finding ->
-                        finding.checker().equals(checker) && finding.status() != Status.INVALID);
+                        finding.subject().equals(model) && finding.status() != Status.INVALID);
     }
 
     private List<Operation> citedOperations(Verdict verdict) {
@@ -207,18 +210,21 @@ final class ViolationHints {
      * Whether the value that an operation found may be the initial one: no change can have written it before, and none had replaced it. A
      * finished write counts as a replacement only in models with real time.
      */
-    private boolean mayBeInitial(Operation observer, String checker) {
+    private boolean mayBeInitial(Operation observer, Promise model) {
         if (!observer.ok() || Value.isEmpty(valueFound(observer))) {
             return false;
         }
         Set<Value> values = new HashSet<>(Value.items(valueFound(observer)));
         values.add(valueFound(observer));
         return changes(observer)
-                .noneMatch(other -> (!HistoryJudgement.ofProcesses(checker)
-                                && other.ok()
-                                && other.precedes(observer))
-                        || (values.contains(FailedChanges.writtenValue(other.command()))
-                                && !observer.precedes(other)));
+                .noneMatch(other ->
+                        (!isOfProcessesAlone(model) && other.ok() && other.precedes(observer))
+                                || (values.contains(FailedChanges.writtenValue(other.command()))
+                                        && !observer.precedes(other)));
+    }
+
+    private static boolean isOfProcessesAlone(Promise model) {
+        return model.has(Trait.NEEDS_PROCESSES) && !model.has(Trait.NEEDS_REAL_TIME);
     }
 
     private static String edn(Value value) {

@@ -2,7 +2,6 @@ package dev.anachron.cli.maelstrom;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checker;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.load.maelstrom.TestOptions;
 import dev.anachron.load.section.ClientsReader;
@@ -11,6 +10,7 @@ import dev.anachron.load.yaml.Malformed;
 import dev.anachron.program.maelstrom.MaelstromWorkload;
 import dev.anachron.program.maelstrom.Topology;
 import dev.anachron.run.TransactionJudgement;
+import dev.anachron.subject.Promise;
 import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,7 +165,7 @@ final class MaelstromArguments {
                 oneOf("--topology", topology, Topology.all()),
                 availability(),
                 models.isEmpty()
-                        ? List.of(TransactionJudgement.USUAL)
+                        ? List.of(TransactionJudgement.USUAL.key())
                         : models.stream().map(this::level).distinct().toList(),
                 new TestOptions.Keys(keys, statements, writesPerKey));
     }
@@ -198,11 +198,13 @@ final class MaelstromArguments {
     }
 
     private String level(String model) {
-        String level = TransactionJudgement.level(model);
+        Promise level = TransactionJudgement.level(model);
         return oneOf(
                 "--consistency-models",
-                level == null ? model : level,
-                IsolationChecker.ALL.stream().map(Checker::name).toList());
+                level == null ? model : level.key(),
+                IsolationChecker.ALL.stream()
+                        .map(checker -> checker.promise().key())
+                        .toList());
     }
 
     private String oneOf(String option, String word, List<String> words) {

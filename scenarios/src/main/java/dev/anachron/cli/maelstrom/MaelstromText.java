@@ -4,6 +4,8 @@ import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.measure.StableLatency;
 import dev.anachron.cli.run.Transcript;
@@ -12,6 +14,7 @@ import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.content.Report;
@@ -20,6 +23,7 @@ import dev.anachron.report.story.Stories;
 import dev.anachron.report.summary.RunSummary;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.LogLine;
 
 import java.nio.file.Path;
@@ -40,10 +44,10 @@ final class MaelstromText {
         this.terminal = terminal;
         this.judged = judged;
         this.layout = Layout.wrapping(terminal);
-        List<String> expected =
+        List<Subject> expected =
                 Lists.map(judged.expectations(), met -> met.expectation().subject());
         this.promised =
-                Lists.filter(judged.findings(), finding -> expected.contains(finding.checker()));
+                Lists.filter(judged.findings(), finding -> expected.contains(finding.subject()));
     }
 
     /** A program's line for the terminal. Stack traces are indented with tabs. */
@@ -66,15 +70,14 @@ final class MaelstromText {
                 Digits.grouped(history.count(Outcome.OK)) + " ok, "
                         + Digits.grouped(history.count(Outcome.FAIL)) + " failed, "
                         + Digits.grouped(history.count(Outcome.INFO)) + " unknown"));
-        rows.add(List.of("availability", number("ok-fraction")));
-        rows.add(List.of(
-                "msgs-per-op", number("server-messages-per-operation") + " between servers"));
-        if (!Double.isNaN(measure("stable-latency.max"))) {
+        rows.add(List.of(Measures.AVAILABILITY.noun(), number(Measures.OK_FRACTION)));
+        rows.add(List.of("msgs-per-op", number(Measures.SERVER_MESSAGES) + " between servers"));
+        if (!Double.isNaN(measure(StableLatency.ALL.getLast()))) {
             rows.add(List.of(
                     "stable-latencies",
                     StableLatency.ALL.stream()
                             .map(latency -> Digits.text(latency.percent() / 100.0, 2) + ": "
-                                    + number(latency.name()) + " ms")
+                                    + number(latency) + " ms")
                             .collect(Collectors.joining(", "))));
         }
         layout.line("");
@@ -82,12 +85,12 @@ final class MaelstromText {
         layout.line("");
         Transcript parts = new Transcript(terminal, layout);
         // Without messages between servers, no partition can have an effect.
-        if (measure("server-messages-per-operation") > 0) {
+        if (measure(Measures.SERVER_MESSAGES) > 0) {
             parts.remarks(judged, summary);
         }
         parts.unmet(judged);
         for (Finding finding : promised) {
-            layout.line("  ", finding.checker() + ": " + finding.verdict().reason());
+            layout.line("  ", finding.subject().key() + ": " + finding.verdict().reason());
             if (new Stories(judged).explains(finding)) {
                 parts.story(judged, finding, false);
             }
@@ -124,16 +127,11 @@ final class MaelstromText {
         return "The smallest such run: " + Shell.onResult("shrink", result);
     }
 
-    private String number(String measure) {
+    private String number(Measure measure) {
         return Judgement.number(measure(measure), "");
     }
 
-    /** NaN for a measure that the run lacks, as a test without requests does. */
-    private double measure(String name) {
-        return judged.measures().stream()
-                .filter(measure -> measure.measure().equals(name))
-                .mapToDouble(Judged.Measured::value)
-                .findFirst()
-                .orElse(Double.NaN);
+    private double measure(Measure measure) {
+        return Findings.number(judged, measure);
     }
 }

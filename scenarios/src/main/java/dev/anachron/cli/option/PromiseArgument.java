@@ -1,7 +1,7 @@
 package dev.anachron.cli.option;
 
-import dev.anachron.check.Checker;
 import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.cli.terminal.WorkLine;
@@ -18,6 +18,7 @@ import dev.anachron.run.Shell;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.blame.NothingBrokenException;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Subject;
 import dev.anachron.text.Nearest;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public final class PromiseArgument {
             converter = PromiseConverter.class,
             description = "The violated promise to examine; by default the first that 'run' lists.")
     @Nullable
-    String promise;
+    Subject promise;
 
     /** A variant with the promise that it broke. */
     public record Broken(Judged judged, Finding finding) {}
@@ -67,19 +68,21 @@ public final class PromiseArgument {
         return promise == null
                 ? ViolationRanking.mostTelling(judged)
                 : Stream.concat(judged.findings().stream(), Limits.brokenIn(judged).stream())
-                        .filter(finding -> finding.checker().equals(promise))
+                        .filter(finding -> finding.subject().equals(promise))
                         .filter(finding -> finding.verdict().status() == Status.INVALID)
                         .findFirst();
     }
 
     /** The promise in a few words: the name of a checker, or a number with its limit. */
     public static String text(Judged judged, Finding finding) {
-        return Limits.brokenIn(judged).contains(finding) ? finding.promise() : finding.checker();
+        return Limits.brokenIn(judged).contains(finding)
+                ? finding.definition()
+                : finding.subject().key();
     }
 
     /** The error for a scenario in which no variant broke the promise. */
     private NothingBrokenException nothingBroken(ScenarioArguments arguments, long seed) {
-        String what = promise == null ? "no promise is" : promise + " is not";
+        String what = promise == null ? "no promise is" : promise.key() + " is not";
         String where = arguments.variants.isEmpty()
                 ? ""
                 : " in " + String.join(" and ", arguments.variants);
@@ -92,16 +95,17 @@ public final class PromiseArgument {
     }
 
     /** Accepts the names of checkers. */
-    static final class PromiseConverter implements ITypeConverter<String> {
+    static final class PromiseConverter implements ITypeConverter<Subject> {
         @Override
-        public String convert(String value) {
-            List<String> names =
-                    NoStorms.withAllCheckers().stream().map(Checker::name).toList();
+        public Subject convert(String value) {
+            List<String> names = NoStorms.withAllCheckers().stream()
+                    .map(checker -> checker.promise().key())
+                    .toList();
             if (Measures.named(value).isEmpty() && !names.contains(value)) {
                 throw new TypeConversionException(
                         "'" + value + "' is no promise" + Nearest.expectation(value, names));
             }
-            return value;
+            return SubjectNames.parse(value);
         }
     }
 }

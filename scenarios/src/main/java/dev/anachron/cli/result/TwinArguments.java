@@ -110,10 +110,10 @@ final class TwinArguments {
     /** The verdicts in words. A promise that the other run violated counts as tested, since the changes are the only difference. */
     private static Map<String, String> verdicts(Judged judged, Judged other) {
         SortedMap<String, String> words = new TreeMap<>();
-        judged.verdicts().forEach((checker, verdict) -> {
+        judged.verdicts().forEach((promise, verdict) -> {
             boolean tested =
-                    verdict.tested() || other.verdict(checker).status() == Verdict.Status.INVALID;
-            words.put(checker, tested ? Findings.word(verdict.status()) : "untested");
+                    verdict.tested() || other.verdict(promise).status() == Verdict.Status.INVALID;
+            words.put(promise.key(), tested ? Findings.word(verdict.status()) : "untested");
         });
         return words;
     }

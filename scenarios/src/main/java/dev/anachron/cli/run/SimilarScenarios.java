@@ -10,6 +10,7 @@ import dev.anachron.report.content.SetUpLine;
 import dev.anachron.report.measure.LongestOutage;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.SetupValue;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,7 @@ final class SimilarScenarios {
     /** Whether a run has no result to read: no expectation, no subject in {@code about}, no notable outage and no violation. */
     private static boolean showsNothing(Judged judged) {
         return judged.expectations().isEmpty()
-                && judged.setup().measuring().about().isEmpty()
+                && judged.asked().is(Subject.NONE)
                 && !LongestOutage.isNotable(judged)
                 && judged.verdicts().values().stream()
                         .noneMatch(verdict -> verdict.status() == Verdict.Status.INVALID);

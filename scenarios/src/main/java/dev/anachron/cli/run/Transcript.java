@@ -5,10 +5,13 @@ import dev.anachron.answer.Story;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.LevelMap;
+import dev.anachron.check.measure.FreshAfter;
 import dev.anachron.check.measure.FreshReads;
+import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.ShownLatency;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
@@ -21,8 +24,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Judged.Met;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.blame.BlameText;
 import dev.anachron.report.blame.Odds;
 import dev.anachron.report.content.Placement;
@@ -40,6 +41,8 @@ import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.Share;
 
 import java.util.ArrayList;
@@ -79,7 +82,7 @@ public record Transcript(Terminal terminal, Layout layout) {
         if (IsolationChecker.judges(judged.run().history())) {
             field("cost", cost(judged));
         }
-        field("stale reads", staleReads(judged.measure("stale-reads")));
+        field("stale reads", staleReads(judged.measure(Measures.STALE_READS)));
         LoadSummary.load(judged).ifPresent(load -> {
             field("requests", LoadSummary.requests(judged));
             field("load", load);
@@ -106,14 +109,14 @@ public record Transcript(Terminal terminal, Layout layout) {
                 .forEach(warning ->
                         field(warning.kind().label(), terminal.doubtful(warning.text())));
         if (judged.blame() != null) {
-            field("to blame", judged.blame().promise() + ": " + BlameText.of(judged.blame()));
+            field("to blame", judged.blame().promise().key() + ": " + BlameText.of(judged.blame()));
         }
         Odds odds = judged.odds();
         if (odds.known()) {
             Share first = odds.points().getFirst().violated();
             field(
                     "chance",
-                    odds.promise() + ": it happened in " + first.count() + " of "
+                    odds.promise().key() + ": it happened in " + first.count() + " of "
                             + Counts.of(first.of(), "repetition"));
             odds.turns()
                     .forEach(turn -> field(
@@ -125,7 +128,7 @@ public record Transcript(Terminal terminal, Layout layout) {
      * Prints the reasons for violations, except those that follow from the violation of a weaker
      * model or are undecided for the same reason. Returns the stories that it printed. */
     private Set<List<StepResult>> printReasons(Judged judged) {
-        Map<String, Verdict> verdicts = judged.verdicts();
+        Map<Promise, Verdict> verdicts = judged.verdicts();
         Set<String> undecided = new LinkedHashSet<>();
         Map<Verdict, List<Finding>> alike = new LinkedHashMap<>();
         judged.findings().stream()
@@ -156,10 +159,9 @@ public record Transcript(Terminal terminal, Layout layout) {
     }
 
     private void printNumberHeading(Judged judged, Finding number) {
-        Measured measured = judged.measured(number.checker());
+        Measured measured = judged.measured(number.subject());
         layout.line("  why "
-                + MeasureSentences.clause(
-                        number.checker(), measured.value(), measured.unit(), judged.dossier())
+                + MeasureSentences.clause(measured.measure(), measured.value(), judged.dossier())
                 + ":");
     }
 
@@ -178,10 +180,10 @@ public record Transcript(Terminal terminal, Layout layout) {
     }
 
     private static boolean needsReason(
-            Finding finding, Map<String, Verdict> verdicts, Set<String> undecided) {
+            Finding finding, Map<Promise, Verdict> verdicts, Set<String> undecided) {
         Status status = finding.verdict().status();
         return status == Status.INVALID
-                ? !Isolation.map(verdicts).followsFromWeaker(verdicts, finding.checker())
+                ? !Isolation.map(verdicts).followsFromWeaker(verdicts, finding.subject())
                 : status == Status.UNKNOWN && undecided.add(finding.verdict().reason());
     }
 
@@ -201,29 +203,29 @@ public record Transcript(Terminal terminal, Layout layout) {
     /** Prints the verdicts, except untested ones and those that follow from others. */
     private void verdicts(Judged judged, Status status) {
         LevelMap map = Isolation.map(judged.verdicts());
-        List<String> strongest = map.strongest(judged.verdicts(), Verdict::tested);
-        List<String> all = Findings.names(judged.findings(), status).stream()
+        List<Promise> strongest = map.strongest(judged.verdicts(), Verdict::tested);
+        List<Subject> all = Findings.subjects(judged.findings(), status).stream()
                 .filter(name -> judged.verdict(name).tested())
                 .filter(name ->
                         status != Status.VALID || !map.has(name) || strongest.contains(name))
                 .toList();
         String names = status == Status.INVALID && map == Isolation.USUAL
                 ? weakest(all, judged.verdicts())
-                : String.join(", ", all);
+                : String.join(", ", Subject.keys(all));
         if (!names.isEmpty()) {
             field(Findings.word(status), terminal.coloured(status, names));
         }
     }
 
     /** The weakest broken isolation levels, with the number of others, since there are many. */
-    private static String weakest(List<String> broken, Map<String, Verdict> verdicts) {
-        List<String> levels = Lists.filter(broken, Isolation.USUAL::has);
-        List<String> causes = Stream.concat(
+    private static String weakest(List<Subject> broken, Map<Promise, Verdict> verdicts) {
+        List<Subject> levels = Lists.filter(broken, Isolation.USUAL::has);
+        List<Subject> causes = Stream.concat(
                         broken.stream().filter(name -> !levels.contains(name)), levels.stream())
                 .filter(name -> !Isolation.USUAL.followsFromWeaker(verdicts, name))
                 .toList();
         int more = broken.size() - causes.size();
-        return String.join(", ", causes)
+        return String.join(", ", Subject.keys(causes))
                 + (more == 0 ? "" : " and " + Counts.of(more, "stronger level"));
     }
 
@@ -234,18 +236,22 @@ public record Transcript(Terminal terminal, Layout layout) {
         }
         String fresh = judged.setup().probing().freshAtNanos().stream()
                 .map(FreshReads::new)
-                .map(at -> Judgement.shown(judged.measure(at.name()), "%") + " " + at.when() + ", ")
+                .map(at -> Judgement.shown(judged.measure(at), "%") + " " + at.when() + ", ")
                 .collect(Collectors.joining());
         field(
                 "fresh reads",
-                fresh + "99.9% after " + Judgement.shown(judged.measure("fresh-after.p999"), "ms"));
+                fresh + "99.9% after " + Judgement.shown(judged.measure(FreshAfter.P999), "ms"));
     }
 
     /** The cost of isolation: the latency of transactions and the number of aborted attempts. */
     private static String cost(Judged judged) {
-        double aborts = judged.measure("aborts");
-        return Judgement.shown(judged.measure("latency.write.mean"), "ms") + " per transaction, "
-                + ShownLatency.of("latency.write.p99", judged.dossier())
+        double aborts = judged.measure(Measures.ABORTS);
+        return Judgement.shown(
+                        judged.measure(
+                                new OperationLatency(false, OperationLatency.Among.PLAIN, null)),
+                        "ms")
+                + " per transaction, "
+                + ShownLatency.of(Measures.WRITE_P99, judged.dossier())
                         .map(ShownLatency::value)
                         .map(p99 -> p99.over() ? p99.text() : Judgement.shown(p99.millis(), "ms"))
                         .orElse(Judgement.NOTHING)
@@ -263,7 +269,7 @@ public record Transcript(Terminal terminal, Layout layout) {
     private void printReason(List<Finding> alike) {
         Verdict verdict = alike.getFirst().verdict();
         String word = terminal.coloured(verdict.status(), Findings.word(verdict.status()));
-        String names = Lists.join(", ", alike, Finding::checker);
+        String names = Lists.join(", ", alike, finding -> finding.subject().key());
         layout.line("  ", names + " " + word + ": " + verdict.reason());
     }
 
@@ -383,8 +389,9 @@ public record Transcript(Terminal terminal, Layout layout) {
         for (Published figure : published) {
             Measured measured = judged.measured(figure.measure());
             String deviation = Texts.difference(measured.value(), figure.value());
-            String text = figure.measure() + " " + Judgement.shown(figure.value(), measured.unit())
-                    + ", here " + Judgement.shown(measured.value(), measured.unit());
+            String text =
+                    figure.measure().key() + " " + Judgement.shown(figure.value(), measured.unit())
+                            + ", here " + Judgement.shown(measured.value(), measured.unit());
             field("published", deviation.isEmpty() ? text : text + " (" + deviation + ")");
         }
         published.stream()
@@ -394,31 +401,29 @@ public record Transcript(Terminal terminal, Layout layout) {
     }
 
     private static String actualResult(Judged judged, Met met) {
-        String subject = met.expectation().subject();
+        Subject subject = met.expectation().subject();
         if (met.expectation().demand().aboutNumber()) {
             boolean nothing = Double.isNaN(judged.measure(subject));
             // Most authors wrote converge-within, and do not know this measure's name.
-            if (!nothing && Subject.named(subject).is(Known.DIVERGED_FOR)) {
+            if (!nothing && subject.is(Measures.DIVERGED_FOR)) {
                 return "replicas disagreed about a write for " + Judgement.shown(judged, met);
             }
             return (nothing ? "there is " : "it is ")
                     + Judgement.shown(judged, met)
-                    + Outcome.whose(judged, Subject.named(subject));
+                    + Outcome.whose(judged, subject);
         }
         if (!Findings.is(judged, subject, Status.VALID)) {
             return "it is " + met.measured();
         }
-        return Harm.isKept(judged, Subject.named(subject))
-                ? "it " + met.measured()
-                : "it is untested";
+        return Harm.isKept(judged, subject) ? "it " + met.measured() : "it is untested";
     }
 
     private static String asExpected(Judged judged, Met met) {
         Expectation expectation = met.expectation();
         return expectation.demand().aboutNumber()
-                ? expectation.subject() + " " + Judgement.shown(judged, met) + " ("
+                ? expectation.subject().key() + " " + Judgement.shown(judged, met) + " ("
                         + expectation.written().demand() + ")"
-                : expectation.subject() + " " + met.measured();
+                : expectation.subject().key() + " " + met.measured();
     }
 
     /** How many expectations were met; empty if there were none. */

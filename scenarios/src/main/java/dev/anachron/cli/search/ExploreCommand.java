@@ -31,6 +31,7 @@ import dev.anachron.search.explore.VersionMix;
 import dev.anachron.search.shrink.Shrink;
 import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -228,10 +229,10 @@ public final class ExploreCommand extends Subcommand {
                 Specimen specimen = Specimen.of(scenario, stores);
                 Finding finding = specimen.finding(found.promise());
                 if (finding.verdict().status() == Verdict.Status.INVALID) {
-                    String story =
-                            "Of all that can happen this violates " + found.promise() + " in "
-                                    + found.steps().size() + " steps. "
-                                    + Shrink.story(specimen.judged(), finding);
+                    String story = "Of all that can happen this violates "
+                            + found.promise().key() + " in "
+                            + found.steps().size() + " steps. "
+                            + Shrink.story(specimen.judged(), finding);
                     return Specimen.of(scenario.withStory(story), stores);
                 }
             }
@@ -267,8 +268,10 @@ public final class ExploreCommand extends Subcommand {
                                         + ": no rule about nodes is violated in " + visited
                                 : "explored to the end: " + visited;
                     case BROKEN ->
-                        Objects.requireNonNull(explored.counterexample()).promise() + " is "
-                                + terminal().bad("violated") + "; found after " + visited;
+                        Objects.requireNonNull(explored.counterexample())
+                                        .promise()
+                                        .key() + " is " + terminal().bad("violated")
+                                + "; found after " + visited;
                     case DEPTH -> unfinished + ", and --depth allows no more steps";
                     case STATES -> unfinished + ", and --states allows no more states";
                 });
@@ -289,7 +292,7 @@ public final class ExploreCommand extends Subcommand {
 
     private void printLimits(Explored explored, Scenario scenario) throws IOException {
         say("Answers to clients are not checked.");
-        Collection<String> judged = explored.tested() ? Guard.PROMISES : List.of();
+        Collection<String> judged = explored.tested() ? Subject.keys(Guard.PROMISES) : List.of();
         new SearchLimits(terminal(), arguments)
                 .print(judged, scenario, scenario.variants().getFirst());
     }
@@ -330,7 +333,7 @@ public final class ExploreCommand extends Subcommand {
         Counterexample found = explored.counterexample();
         if (found != null) {
             JsonObject example = node.putObject("counterexample");
-            example.put("promise", found.promise());
+            example.put("promise", found.promise().key());
             found.steps().forEach(example.putArray("steps")::add);
             example.put("result", folder == null ? null : folder.toString());
         }

@@ -97,7 +97,7 @@ public final class OddsCommand extends Subcommand {
 
     private void print(Judged judged, Odds odds) {
         line("");
-        line(terminal().bold(judged.variant().name()) + ": " + odds.promise() + " "
+        line(terminal().bold(judged.variant().name()) + ": " + odds.promise().key() + " "
                 + terminal().bad("violated"));
         Share first = odds.points().getFirst().violated();
         say("  It happened in " + (first.count() == first.of() ? "all " : first.count() + " of ")

@@ -14,6 +14,7 @@ import dev.anachron.run.bounded.RunResult;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Subject;
 
 import java.io.IOException;
 import java.util.Collection;
@@ -70,7 +71,8 @@ record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
             return Optional.ofNullable(result.judged())
                     .map(run -> Stream.concat(
                                     Subjects.brokenPromises(run, Subjects.of(scenario)).stream(),
-                                    Findings.names(run.findings(), Status.INVALID).stream())
+                                    Findings.subjects(run.findings(), Status.INVALID).stream())
+                            .map(Subject::key)
                             .distinct()
                             .toList());
         }

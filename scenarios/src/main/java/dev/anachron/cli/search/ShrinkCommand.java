@@ -3,7 +3,6 @@ package dev.anachron.cli.search;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.cli.option.PromiseArgument;
 import dev.anachron.cli.option.PromiseArgument.Broken;
 import dev.anachron.cli.option.ScenarioArguments;
@@ -90,7 +89,7 @@ public final class ShrinkCommand extends Subcommand {
             Shrunk shrunk = shrunk(loaded, broken, folder);
             line("");
             say(broken.judged().variant().name() + ": "
-                    + PromiseNouns.of(broken.finding().checker()) + " is violated with "
+                    + broken.finding().subject().noun() + " is violated with "
                     + size(broken.judged()) + ".");
             return write(broken, shrunk, stores, folder);
         }
@@ -123,7 +122,7 @@ public final class ShrinkCommand extends Subcommand {
     private int write(Broken broken, Shrunk shrunk, TraceStores stores, Path folder)
             throws Exception {
         Specimen smallest = Specimen.told(
-                EditableScenario.of(shrunk.yaml()), broken.finding().checker(), stores);
+                EditableScenario.of(shrunk.yaml()), broken.finding().subject(), stores);
         Judged judged = smallest.judged();
         smallest.write(folder, Rendering.USUAL);
         say("It still is with " + size(judged) + ":");

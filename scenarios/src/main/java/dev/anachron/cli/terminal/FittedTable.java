@@ -4,6 +4,7 @@ import dev.anachron.answer.Room;
 import dev.anachron.answer.RunTable;
 import dev.anachron.answer.Table;
 import dev.anachron.base.ControlCharacters;
+import dev.anachron.subject.Promise;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,7 +26,7 @@ public final class FittedTable {
     private static final int MIN_TEXT_WIDTH = 18;
 
     /** This frequent heading would make its column three times as wide as its cells, so it may be hyphenated. */
-    private static final String LONG_HEADING = "linearizable";
+    private static final String LONG_HEADING = Promise.LINEARIZABLE.key();
 
     private static final List<String> HYPHENATED = List.of("linear-", "izable");
 

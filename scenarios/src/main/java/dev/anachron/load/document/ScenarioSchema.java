@@ -148,14 +148,14 @@ public final class ScenarioSchema {
                 .flatMap(word -> Stream.of(word, "sometimes " + word))
                 .toList());
         return catalogues.checkers().stream()
-                .map(checker -> new Key(checker.name(), verdict, checker.promise()))
+                .map(checker -> new Key(checker.promise().key(), verdict, checker.definition()))
                 .toList();
     }
 
     private JsonObject withMeasures(List<Key> others) {
         List<Key> measures = new ArrayList<>();
         for (Measure measure : catalogues.measures()) {
-            measures.add(new Key(measure.name(), measure.summary()));
+            measures.add(new Key(measure.key(), measure.summary()));
         }
         JsonObject schema = JsonSchema.of(Syntax.keys(others, measures));
         // The name of a measure may contain any duration or client: fresh-at.25ms,

@@ -1,6 +1,5 @@
 package dev.anachron.load.document;
 
-import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
@@ -8,6 +7,7 @@ import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.load.section.CaptionsReader;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.ClientsReader;
@@ -42,6 +42,7 @@ import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.Links;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
+import dev.anachron.subject.Measuring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -220,6 +221,7 @@ public final class SetupReader {
     }
 
     private List<Measure> measures(@Nullable Tree named) {
-        return Measures.with(catalogues.measures(), Tree.keysOf(named).stream());
+        return Measures.with(
+                catalogues.measures(), Tree.keysOf(named).stream().map(SubjectNames::parse));
     }
 }

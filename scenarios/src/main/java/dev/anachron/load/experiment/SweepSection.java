@@ -2,7 +2,6 @@ package dev.anachron.load.experiment;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.Lists;
-import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
@@ -92,8 +91,9 @@ public record SweepSection(
         for (Fields.Word word : also) {
             if (Measures.named(word.text()).isEmpty()) {
                 List<String> subjects = Stream.concat(
-                                Measures.ALL.stream().map(Measure::name),
-                                Checkers.all().stream().map(Checker::name))
+                                Measures.ALL.stream().map(Measure::key),
+                                Checkers.all().stream()
+                                        .map(checker -> checker.promise().key()))
                         .toList();
                 problems.checkName(word.place(), "measure or promise", word.text(), subjects);
             }
@@ -117,7 +117,7 @@ public record SweepSection(
             if (!paths.contains(key)
                     && Measures.named(key).isEmpty()
                     && Checkers.all().stream()
-                            .noneMatch(checker -> checker.name().equals(key))) {
+                            .noneMatch(checker -> checker.promise().key().equals(key))) {
                 problems.notice(
                         entry.place(),
                         "the label of " + Text.quoted(key)

@@ -4,11 +4,15 @@ import dev.anachron.base.Digits;
 import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.program.maelstrom.MaelstromWorkload;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.workload.ids.UniqueIdsWorkload;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +61,7 @@ public final class MaelstromScenario {
                         + " }",
                 "clients:",
                 "  - { " + clients() + " }"));
-        promises().stream().limit(1).forEach(promise -> lines.add(2, "about: " + promise));
+        promises().stream().limit(1).forEach(promise -> lines.add(2, "about: " + promise.key()));
         if (readsInTheEnd()) {
             lines.add("final-reads: { heal: "
                     + endOfLoad() + ", wait: "
@@ -76,23 +80,25 @@ public final class MaelstromScenario {
     }
 
     private boolean readsInTheEnd() {
-        return promises().contains("nothing-lost") || test.workload() == MaelstromWorkload.KAFKA;
+        return promises().contains(Promise.NOTHING_LOST)
+                || test.workload() == MaelstromWorkload.KAFKA;
     }
 
-    private List<String> promises() {
+    private List<Subject> promises() {
         return switch (test.workload()) {
             case ECHO -> List.of();
-            case UNIQUE_IDS -> List.of("unique-ids");
-            case BROADCAST, G_SET, G_COUNTER, PN_COUNTER -> List.of("nothing-lost");
-            case LIN_KV -> List.of("linearizable");
-            case KAFKA -> List.of("ordered-logs");
-            case TXN_RW_REGISTER, TXN_LIST_APPEND -> test.models();
+            case UNIQUE_IDS -> List.of(Promise.UNIQUE_IDS);
+            case BROADCAST, G_SET, G_COUNTER, PN_COUNTER -> List.of(Promise.NOTHING_LOST);
+            case LIN_KV -> List.of(Promise.LINEARIZABLE);
+            case KAFKA -> List.of(Promise.ORDERED_LOGS);
+            case TXN_RW_REGISTER, TXN_LIST_APPEND ->
+                test.models().stream().map(SubjectNames::parse).toList();
         };
     }
 
     private List<String> expectations() {
         List<String> all = new ArrayList<>();
-        promises().forEach(promise -> all.add(promise + ": holds"));
+        promises().forEach(promise -> all.add(promise.key() + ": holds"));
         double availability = test.workload() == MaelstromWorkload.ECHO ? 1 : test.availability();
         if (availability > 0) {
             all.add("ok-fraction: \">= " + Digits.text(availability, 9) + "\"");
@@ -160,7 +166,7 @@ public final class MaelstromScenario {
         String logs = "keys: " + keys.count() + ", writes-per-key: " + keys.writesPerKey();
         return switch (test.workload()) {
             case ECHO -> "{ register: { reads: 0% } }";
-            case UNIQUE_IDS -> "unique-ids";
+            case UNIQUE_IDS -> UniqueIdsWorkload.KIND.name();
             case BROADCAST, G_SET -> "{ cart: { reads: 50%, removals: 0% } }";
             // Maelstrom's generator drops the negative half of the additions.
             case G_COUNTER -> "{ counter: { reads: 67%, sums: false, deltas: 0..4 } }";

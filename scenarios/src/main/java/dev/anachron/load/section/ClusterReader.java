@@ -6,6 +6,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.check.Checkers;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.fault.Targets;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
@@ -140,8 +141,9 @@ public final class ClusterReader {
     public static @Nullable ClusterReader of(Fields top) {
         Tree tree = top.need("cluster", "{ protocol: raft, nodes: 3 }");
         Fields fields = tree == null ? null : Fields.of(tree, "'cluster'", KEYS, top.problems());
-        boolean checksSteps =
-                Tree.keysOf(top.find("expect")).stream().anyMatch(Checkers::isStepRule);
+        boolean checksSteps = Tree.keysOf(top.find("expect")).stream()
+                .map(SubjectNames::parse)
+                .anyMatch(Checkers::isStepRule);
         return fields == null ? null : new ClusterReader(fields, checksSteps);
     }
 

@@ -1,11 +1,8 @@
 package dev.anachron.load.section;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
-import dev.anachron.check.kafka.OrderedLogs;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Malformed;
@@ -18,6 +15,8 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Demand;
 import dev.anachron.scenario.Expectation.Relation;
 import dev.anachron.scenario.Expectation.Sense;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,21 +48,25 @@ public record ExpectReader(
     private static final Pattern NEAR = Pattern.compile("([^±+]*?)\\s*(?:±|\\+-)\\s*(.*)");
 
     public List<Expectation> read(@Nullable Tree tree) {
-        List<String> names = Stream.concat(
-                        checkers.stream().map(Checker::name), measures.stream().map(Measure::name))
+        List<Subject> subjects = Stream.<Subject>concat(
+                        checkers.stream().map(Checker::promise), measures.stream())
                 .toList();
+        List<String> names = Subject.keys(subjects);
         List<Expectation> expectations = new ArrayList<>();
         if (tree != null && !(tree instanceof Tree.Mapping)) {
             Fields.ofMap(tree, "'expect'", names, "such as { linearizable: holds }", problems);
         }
         for (Entry written : Tree.entriesOf(tree)) {
             Entry entry =
-                    new Entry(written.place(), PromiseNouns.name(written.key()), written.value());
+                    new Entry(written.place(), Promise.keyFor(written.key()), written.value());
             if (!names.contains(entry.key())) {
                 MeasureReader.unknown(entry.place(), "expectation", entry.key(), names, problems);
-            } else if (logs && !Checkers.appliesToLogs(entry.key())) {
-                problems.add(entry.place(), notOfLogs(entry.key()));
-            } else if (!fits(entry.key())) {
+                continue;
+            }
+            Subject subject = subjects.get(names.indexOf(entry.key()));
+            if (logs && !Checkers.appliesToLogs(subject)) {
+                problems.add(entry.place(), notOfLogs(subject));
+            } else if (!fits(subject)) {
                 boolean transactions = fitting.containsAll(Checkers.OF_TRANSACTIONS);
                 problems.add(
                         entry.place(),
@@ -74,7 +77,7 @@ public record ExpectReader(
                                         : "transactions, and this protocol takes single operations; expected for"
                                                 + " example linearizable"));
             } else {
-                Expectation expectation = expectation(entry);
+                Expectation expectation = expectation(subject, entry);
                 if (expectation != null) {
                     expectations.add(expectation);
                 }
@@ -84,23 +87,22 @@ public record ExpectReader(
     }
 
     /** The message about a promise that does not apply to clients of logs. */
-    public static String notOfLogs(String promise) {
-        return "'" + promise + "' does not apply to logs, which these clients use; expected "
-                + OrderedLogs.NAME + ", which also demands that no message is lost";
+    public static String notOfLogs(Subject promise) {
+        return "'" + promise.key() + "' does not apply to logs, which these clients use; expected "
+                + Promise.ORDERED_LOGS.key() + ", which also demands that no message is lost";
     }
 
-    private boolean fits(String name) {
+    private boolean fits(Subject subject) {
         return checkers.stream()
-                .filter(checker -> checker.name().equals(name))
+                .filter(checker -> checker.promise() == subject)
                 .allMatch(fitting::contains);
     }
 
-    private @Nullable Expectation expectation(Entry entry) {
-        Measure measure = Lists.first(measures, candidate -> candidate.name().equals(entry.key()))
-                .orElse(null);
+    private @Nullable Expectation expectation(Subject subject, Entry entry) {
         SourcePosition place = entry.value().place();
-        Format<Demand> format =
-                measure == null ? ExpectReader::verdict : text -> comparison(place, text, measure);
+        Format<Demand> format = subject instanceof Measure measure
+                ? text -> comparison(place, text, measure)
+                : ExpectReader::verdict;
         Demand demand = Fields.scalar(
                 entry.value(),
                 text -> format.read(SOMETIMES.matcher(text).replaceFirst("")),
@@ -110,7 +112,7 @@ public record ExpectReader(
         }
         String written = entry.text();
         Sense sense = SOMETIMES.matcher(written).find() ? Sense.SOMETIMES : Sense.ALWAYS;
-        return new Expectation(entry.key(), demand, sense, entry.key() + ": " + written);
+        return new Expectation(subject, demand, sense, entry.key() + ": " + written);
     }
 
     private static Demand verdict(String text) throws Malformed {
@@ -127,7 +129,7 @@ public record ExpectReader(
         if (!matcher.matches()) {
             throw new Malformed(
                     text,
-                    "is not a comparison, but " + measure.name()
+                    "is not a comparison, but " + measure.key()
                             + " is a number; expected for example \"> 0" + measure.unit() + "\"");
         }
         String sign = matcher.group(1).equals("==") ? "=" : matcher.group(1);
@@ -156,7 +158,7 @@ public record ExpectReader(
         double bound = Quantities.inUnit(text, measure.unit());
         boolean share = measure.most() < Double.POSITIVE_INFINITY;
         if (share && (bound < 0 || bound > measure.most())) {
-            String outside = Text.quoted(text) + " is outside the bounds of " + measure.name()
+            String outside = Text.quoted(text) + " is outside the bounds of " + measure.key()
                     + "; expected 0% to 100%";
             if (bound < 0 || text.strip().endsWith("%")) {
                 problems.notice(place, outside);

@@ -1,15 +1,16 @@
 package dev.anachron.load.section;
 
 import dev.anachron.base.Interval;
-import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
+import dev.anachron.subject.Measuring;
 import dev.anachron.text.SourcePosition;
 
 import java.util.LinkedHashSet;
@@ -72,7 +73,7 @@ public final class MeasureReader {
                 window,
                 fields.read("deadline", Quantities::positiveDuration, 0L),
                 groups,
-                about,
+                SubjectNames.parse(about),
                 builtIn && !fields.has("from"),
                 new TreeMap<>());
     }

@@ -23,7 +23,7 @@ public final class PublishedReader {
 
     public static List<Published> read(Tree tree, List<Measure> measures, Problems problems) {
         List<Published> published = new ArrayList<>();
-        List<String> keys = Stream.concat(Stream.of(SOURCE), measures.stream().map(Measure::name))
+        List<String> keys = Stream.concat(Stream.of(SOURCE), measures.stream().map(Measure::key))
                 .toList();
         Fields fields = Fields.of(tree, "'published'", keys, problems);
         if (fields == null) {
@@ -32,13 +32,13 @@ public final class PublishedReader {
         String source = fields.requireText(SOURCE, "the paper and its figure");
         for (Entry entry : fields.mapping().entries()) {
             for (Measure measure : measures) {
-                if (measure.name().equals(entry.key())) {
+                if (measure.key().equals(entry.key())) {
                     Double value = Fields.scalar(
                             entry.value(),
                             text -> Quantities.inUnit(text, measure.unit()),
                             problems);
                     if (value != null) {
-                        published.add(new Published(measure.name(), value, source));
+                        published.add(new Published(measure, value, source));
                     }
                 }
             }

@@ -2,9 +2,9 @@ package dev.anachron.load.section;
 
 import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checker;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
@@ -100,7 +100,8 @@ public final class ToldReader {
         List<Question> questions = readSelected(QUESTIONS, this::question, this::ran);
         Limit.SLIDES.check(items(SLIDES).size(), top.placeOf(SLIDES), problems);
         List<AimedSlide> slides = readSelected(SLIDES, this::slide, this::ran);
-        return new Told(answer, about(), questions, List.of(), List.of(), slides);
+        return new Told(
+                answer, SubjectNames.parse(about()), questions, List.of(), List.of(), slides);
     }
 
     /** The items under a key that can be read, and whose variants ran. */
@@ -216,8 +217,9 @@ public final class ToldReader {
 
     private List<String> subjects() {
         return Stream.concat(
-                        catalogues.measures().stream().map(Measure::name),
-                        catalogues.checkers().stream().map(Checker::name))
+                        catalogues.measures().stream().map(Measure::key),
+                        catalogues.checkers().stream()
+                                .map(checker -> checker.promise().key()))
                 .toList();
     }
 
@@ -260,7 +262,7 @@ public final class ToldReader {
         String variant = content.group(2) == null ? "" : variant(place, content.group(2));
         String noun = content.group(3) == null ? "" : content.group(3);
         List<String> values = Stream.concat(
-                        catalogues.measures().stream().map(Measure::name),
+                        catalogues.measures().stream().map(Measure::key),
                         Stream.of(Sentence.CLIENT, Sentence.SERVER))
                 .toList();
         if (values.contains(name)) {

@@ -2,12 +2,13 @@ package dev.anachron.load.stored;
 
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measures;
-import dev.anachron.check.words.PromiseNouns;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.scenario.Setup;
+import dev.anachron.subject.Promise;
 import dev.anachron.text.SourcePosition;
 
 import java.math.BigDecimal;
@@ -31,7 +32,7 @@ final class StoredExpectations {
         }
         Mapping kept = expect;
         for (Entry entry : expect.entries()) {
-            if (!Checkers.appliesToLogs(PromiseNouns.name(entry.key()))) {
+            if (!Checkers.appliesToLogs(SubjectNames.parse(Promise.keyFor(entry.key())))) {
                 notices.notice(
                         entry.place(),
                         "'" + entry.key() + "' does not apply to this data, and is left out");

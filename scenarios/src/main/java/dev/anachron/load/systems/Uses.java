@@ -289,7 +289,7 @@ final class Uses {
         }
         Tree about = scenario.value("about");
         if (about != null) {
-            add("measures", SelectedMeasure.wholeOf(setup.measuring().about()), about.place());
+            add("measures", setup.measuring().about().whole().key(), about.place());
         }
     }
 

@@ -4,7 +4,8 @@ import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.measure.DivergedFor;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.nemesis.DrawnSetting;
 import dev.anachron.load.nemesis.Nemesis;
@@ -260,10 +261,10 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
         private Mapping withConvergence(Mapping tree) {
             Long within = nemesis.convergeNanos();
             Mapping demanding = tree;
-            for (String measure : List.of("converged-after", DivergedFor.NAME)) {
-                if (within != null && tree.section(EXPECT).find(measure) == null) {
+            for (Measure measure : List.of(Measures.CONVERGED_AFTER, Measures.DIVERGED_FOR)) {
+                if (within != null && tree.section(EXPECT).find(measure.key()) == null) {
                     demanding = changed(
-                            demanding, EXPECT + "." + measure, "<= " + SimTime.span(within));
+                            demanding, EXPECT + "." + measure.key(), "<= " + SimTime.span(within));
                 }
             }
             return demanding;

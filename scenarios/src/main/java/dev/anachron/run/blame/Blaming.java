@@ -42,7 +42,7 @@ public final class Blaming {
         disturbed.faults().forEach(fault -> suspects.add(suspect(fault, judged.run())));
         disturbed.clocks().forEach(node -> suspects.add(clock(node, judged.run())));
         return judged.with(new Blame(
-                finding.checker(),
+                finding.subject(),
                 suspects,
                 sets.enough.stream().map(Blaming::list).toList(),
                 without.stream().map(Blaming::list).toList(),

@@ -9,7 +9,6 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
 import dev.anachron.check.measure.Elections;
 import dev.anachron.check.measure.Waits;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.Simulation.Turn;
@@ -34,6 +33,9 @@ import dev.anachron.run.bounded.Recording;
 import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
+import dev.anachron.subject.Trait;
 import dev.anachron.trace.Span;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,11 +87,11 @@ public record Counterfactual(
         Run run = judged.run();
         long events = Math.max(EVENTS_AT_LEAST, run.events() * EVENTS_FACTOR);
         Limit limit = Limits.of(judged.variant().expectations()).stream()
-                .filter(candidate -> candidate.measure().name().equals(finding.checker()))
+                .filter(candidate -> candidate.measure().equals(finding.subject()))
                 .findFirst()
                 .orElse(null);
         return new Counterfactual(
-                FailureSignature.of(finding.checker(), finding.verdict(), run),
+                FailureSignature.of(finding.subject(), finding.verdict(), run),
                 limit,
                 number -> true,
                 dossier -> true,
@@ -128,11 +130,12 @@ public record Counterfactual(
      * that fault.
      */
     private Counterfactual ofTheSameOutage(Judged judged) {
-        String subject = symptom.promise();
-        Waits.Wait outage = limit == null || !Waits.isAbout(subject) || Waits.isLatency(subject)
-                ? null
-                : Waits.longest(subject, Waits.worstPart(subject, judged.dossier()))
-                        .orElse(null);
+        Subject subject = symptom.promise();
+        Waits.Wait outage =
+                limit == null || !subject.has(Trait.OF_WAITS) || subject.isIn(Family.LATENCY)
+                        ? null
+                        : Waits.longest(subject, Waits.worstPart(subject, judged.dossier()))
+                                .orElse(null);
         if (outage == null || outage.client() == null) {
             return this;
         }
@@ -155,13 +158,8 @@ public record Counterfactual(
      * partition that makes reads seconds old would be innocent, since replicas always lag a little.
      */
     public Counterfactual ofTheSameExtent(Judged judged) {
-        Measure extent = MeasureWords.countOf(symptom.promise())
-                .map(count -> ShownFinding.of(judged)
-                        .map(Finding::checker)
-                        .filter(shownName -> MeasureWords.isOfStaleness(shownName)
-                                && MeasureWords.isOfStaleness(count))
-                        .orElse(count))
-                .flatMap(Measures::named)
+        Measure extent = Measures.countOf(symptom.promise())
+                .map(count -> shownExtent(count, judged))
                 .orElse(null);
         Disturbed disturbed = Disturbed.of(judged);
         if (extent == null || disturbed.size() == 0) {
@@ -170,6 +168,16 @@ public record Counterfactual(
         double least = extent.measure(judged.dossier()) / Findings.CLEARLY_WORSE;
         double calm = measureIn(extent, disturbed.with(new BitSet()));
         return calm > 0 && calm < least ? alikeIf(run -> extent.measure(run) >= least) : this;
+    }
+
+    /** The measure of staleness that the report shows in place of this count; else the count. */
+    private static Measure shownExtent(Measure count, Judged judged) {
+        Subject shown = ShownFinding.of(judged).map(Finding::subject).orElse(count);
+        return shown instanceof Measure measure
+                        && measure.isIn(Family.STALENESS)
+                        && count.isIn(Family.STALENESS)
+                ? measure
+                : count;
     }
 
     private Counterfactual asBadAs(DoublePredicate other) {
@@ -201,8 +209,8 @@ public record Counterfactual(
 
     /** Demands that clients wait as long as before, or half a second, and for the same kind of reason. A run that merely ends too soon does not count. */
     public Counterfactual ofTheSameKind(Judged judged) {
-        String subject = symptom.promise();
-        if (!Waits.isAbout(subject) || !Waits.hasStory(subject, judged.dossier())) {
+        Subject subject = symptom.promise();
+        if (!subject.has(Trait.OF_WAITS) || !Waits.hasStory(subject, judged.dossier())) {
             return this;
         }
         long waitedNanos = Math.min(QUIET_NANOS, Waits.longestNanos(subject, judged.dossier()));
@@ -212,7 +220,7 @@ public record Counterfactual(
     }
 
     /** What the longest outage of a run mostly consists of, without parties and times. */
-    private static Set<Object> outageKinds(String subject, Dossier run) {
+    private static Set<Object> outageKinds(Subject subject, Dossier run) {
         return new Claims(Explanation.of(
                         Verdict.invalid("", List.of()).with(new Violation.Exceeded(subject)), run))
                 .all(OutageClaim.Outage.class)
@@ -275,14 +283,14 @@ public record Counterfactual(
     }
 
     private Answer answer(Setup setup, Function<TraceStores, Recording> recording) {
-        List<String> promises = limit == null ? List.of(symptom.promise()) : List.of();
+        List<Subject> promises = limit == null ? List.of(symptom.promise()) : List.of();
         return ask(setup, promises, recording, this::answer).orElse(Answer.UNDECIDED);
     }
 
     /** Asks about a run while its trace can be read; empty if it did not come to an end. */
     <T> Optional<T> ask(
             Setup setup,
-            List<String> promises,
+            List<Subject> promises,
             Function<TraceStores, Recording> recording,
             Function<Assessment, T> question) {
         try (TraceStores stores = TraceStores.temporary()) {

@@ -3,11 +3,11 @@ package dev.anachron.run.blame;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
+import dev.anachron.check.Measure;
 import dev.anachron.check.Measurement;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.words.MeasureWords;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Causes.Rerun;
@@ -18,6 +18,7 @@ import dev.anachron.report.story.Stories;
 import dev.anachron.run.bounded.Recording;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.ArrayList;
@@ -77,22 +78,24 @@ public final class StoryCauses {
                 .map(omitted -> rerunWithout(omitted, disturbed, strikes, findings, judged))
                 .flatMap(Optional::stream)
                 .toList();
-        Map<String, Causes> found = new LinkedHashMap<>();
+        Map<Subject, Causes> found = new LinkedHashMap<>();
         for (int i = 0; i < findings.size(); i++) {
             int index = i;
             List<Rerun> reruns =
                     results.stream().map(result -> result.get(index)).toList();
             found.put(
-                    findings.get(i).checker(),
-                    new Causes(measureName(findings.get(i), judged), reruns));
+                    findings.get(i).subject(),
+                    new Causes(measureOf(findings.get(i), judged), reruns));
         }
         return judged.with(found);
     }
 
-    private static String measureName(Finding finding, Judged judged) {
+    private static Subject measureOf(Finding finding, Judged judged) {
         return judged.findings().contains(finding)
-                ? MeasureWords.countOf(finding.checker()).orElse("")
-                : finding.checker();
+                ? Measures.countOf(finding.subject())
+                        .<Subject>map(count -> count)
+                        .orElse(Subject.NONE)
+                : finding.subject();
     }
 
     /** The result for each finding without one disturbance, or with -1 without any; empty if that run does not end. */
@@ -116,22 +119,22 @@ public final class StoryCauses {
         List<NodeId> clocks = all.clocks().stream()
                 .filter(node -> !kept.get(all.faults().size() + all.clocks().indexOf(node)))
                 .toList();
-        List<String> promises = findings.stream()
+        List<Subject> promises = findings.stream()
                 .filter(judged.findings()::contains)
-                .map(Finding::checker)
+                .map(Finding::subject)
                 .toList();
         return Counterfactual.of(findings.getFirst(), judged)
                 .ask(all.with(kept), promises, Recording::onDemand, ended -> {
                     Dossier other = ended.dossier();
                     List<Rerun> reruns = new ArrayList<>();
                     for (Finding finding : findings) {
-                        String measure = measureName(finding, judged);
-                        double number = Measures.named(measure)
-                                .map(limited -> limited.measure(other))
-                                .orElse(Double.NaN);
+                        Subject measure = measureOf(finding, judged);
+                        double number = measure instanceof Measure limited
+                                ? limited.measure(other)
+                                : Double.NaN;
                         Limit limit = Counterfactual.of(finding, judged).limit();
                         Status status = status(
-                                limit, number, other, ended.verdicts().get(finding.checker()));
+                                limit, number, other, ended.verdicts().get(finding.subject()));
                         reruns.add(
                                 new Rerun(faults, clocks, status, marked(measure, number, other)));
                     }
@@ -140,11 +143,11 @@ public final class StoryCauses {
                 .filter(_ -> faults.size() + clocks.size() > 0);
     }
 
-    private static Measurement marked(String measure, double number, Dossier run) {
+    private static Measurement marked(Subject measure, double number, Dossier run) {
         double compared = Findings.compared(measure, number, run);
-        return Measures.named(measure)
-                .map(limited -> limited.marking(compared, run))
-                .orElse(Measurement.exactly(compared));
+        return measure instanceof Measure limited
+                ? limited.marking(compared, run)
+                : Measurement.exactly(compared);
     }
 
     private static Status status(

@@ -1,13 +1,13 @@
 package dev.anachron.run.bounded;
 
-import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.Aftermath;
-import dev.anachron.trace.FactContradictions;
 import dev.anachron.trace.NodeException;
 import dev.anachron.trace.Storm;
 
@@ -19,7 +19,8 @@ import java.util.Objects;
  * Classifies the failure of a run, so that a search can tell whether another run fails in the same
  * way.
  *
- * @param subject the name of the promise; for an exception its type
+ * @param subject the key of the promise or measure, which can be sent to another machine; for
+ *     an exception its type
  * @param line the line of an exception; empty if it is not known, and for other kinds
  * @param proof the kind of evidence
  * @param reason a sentence for people
@@ -65,30 +66,27 @@ public record FailureSignature(Kind kind, String subject, String line, Proof pro
         TIMERS
     }
 
-    private static final List<String> CHECKERS =
-            Checkers.all().stream().map(Checker::name).toList();
-
     /** A symptom that has only one kind of evidence. */
     public FailureSignature(Kind kind, String subject, String reason) {
         this(kind, subject, "", Proof.NODES, reason);
     }
 
     /** The symptom of a promise that this run broke. */
-    public static FailureSignature of(String promise, Verdict verdict, Run run) {
+    public static FailureSignature of(Subject promise, Verdict verdict, Run run) {
         Aftermath end = run.trace().aftermath();
-        return switch (promise) {
-            case Storm.PROMISE -> of(Objects.requireNonNull(end.storm()));
-            case NoExceptions.NAME -> of(end.exceptions().getFirst());
-            case FactContradictions.PROMISE ->
-                new FailureSignature(Kind.CONTRADICTION, promise, verdict.reason());
-            default ->
-                new FailureSignature(
-                        Checkers.isStepRule(promise) ? Kind.RULE : Kind.VIOLATION,
-                        promise,
-                        "",
-                        CHECKERS.contains(promise) ? proof(verdict, run) : Proof.NUMBER,
-                        verdict.reason());
-        };
+        if (promise.is(Promise.NO_STORMS)) {
+            return of(Objects.requireNonNull(end.storm()));
+        } else if (promise.is(Promise.NO_EXCEPTIONS)) {
+            return of(end.exceptions().getFirst());
+        } else if (promise.is(Promise.CONSISTENT_FACTS)) {
+            return new FailureSignature(Kind.CONTRADICTION, promise.key(), verdict.reason());
+        }
+        return new FailureSignature(
+                Checkers.isStepRule(promise) ? Kind.RULE : Kind.VIOLATION,
+                promise.key(),
+                "",
+                promise instanceof Promise ? proof(verdict, run) : Proof.NUMBER,
+                verdict.reason());
     }
 
     public static FailureSignature of(NodeException thrown) {
@@ -99,7 +97,7 @@ public record FailureSignature(Kind kind, String subject, String line, Proof pro
     static FailureSignature of(Storm storm) {
         return new FailureSignature(
                 Kind.STORM,
-                Storm.PROMISE,
+                Promise.NO_STORMS.key(),
                 "",
                 storm.kind() == Storm.Kind.TIMERS ? Proof.TIMERS : Proof.MESSAGES,
                 storm.sentence());
@@ -127,9 +125,9 @@ public record FailureSignature(Kind kind, String subject, String line, Proof pro
         return reads == 0 ? Proof.CHANGES : reads == 1 ? Proof.ONE_READ : Proof.SEVERAL_READS;
     }
 
-    /** The name of the promise that it breaks; empty if the simulation could not go on. */
-    public String promise() {
-        return kind == Kind.EXCEPTION ? NoExceptions.NAME : subject;
+    /** The promise that it breaks; {@link Subject#NONE} if the simulation could not go on. */
+    public Subject promise() {
+        return kind == Kind.EXCEPTION ? Promise.NO_EXCEPTIONS : SubjectNames.parse(subject);
     }
 
     /**

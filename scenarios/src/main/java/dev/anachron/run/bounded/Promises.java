@@ -7,6 +7,8 @@ import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.engine.Run;
 import dev.anachron.report.NoStorms;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,22 +20,22 @@ public interface Promises {
     /** Judges a run, which may have ended in a storm. */
     Assessment judge(Run run);
 
-    /** The promises of the checkers with these names. */
-    static Promises named(List<String> names) {
+    /** Exactly these promises. */
+    static Promises named(List<? extends Subject> promises) {
         return run -> {
-            Map<String, Verdict> all = verdicts(names, run);
-            Map<String, Verdict> asked = new LinkedHashMap<>();
-            names.forEach(name -> asked.put(name, all.get(name)));
+            Map<Promise, Verdict> all = verdicts(promises, run);
+            Map<Subject, Verdict> asked = new LinkedHashMap<>();
+            promises.forEach(promise -> asked.put(promise, all.get(promise)));
             return new Assessment(run, asked);
         };
     }
 
     /** The verdicts of some checkers in the catalogue, and of those on which they depend. */
-    static Map<String, Verdict> verdicts(List<String> names, Run run) {
-        List<String> needed = Lattice.related(names);
+    static Map<Promise, Verdict> verdicts(List<? extends Subject> promises, Run run) {
+        List<Promise> needed = Lattice.related(promises);
         List<Checker> checkers = NoStorms.withAllCheckers().stream()
                 .filter(checker ->
-                        names.contains(checker.name()) || needed.contains(checker.name()))
+                        promises.contains(checker.promise()) || needed.contains(checker.promise()))
                 .toList();
         Dossier dossier = new Dossier(run.history(), run.trace());
         return NoStorms.qualified(CheckerRunner.judge(checkers, dossier), dossier);

@@ -1,5 +1,11 @@
 package dev.anachron.run.queue;
 
+import static dev.anachron.subject.Promise.CAUSAL;
+import static dev.anachron.subject.Promise.CAUSAL_CONVERGENCE;
+import static dev.anachron.subject.Promise.LINEARIZABLE;
+import static dev.anachron.subject.Promise.PRAM;
+import static dev.anachron.subject.Promise.SEQUENTIAL;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
@@ -11,6 +17,7 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 import dev.anachron.run.queue.BagStep.Kind;
+import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,10 +34,7 @@ import org.jspecify.annotations.Nullable;
  * also do, so only their acceptance counts.
  */
 public final class UnorderedQueues {
-    private static final String LINEARIZABLE = "linearizable";
-    private static final String SEQUENTIAL = "sequential";
-    private static final String CAUSAL = "causal";
-    private static final String PRAM = "pram";
+
     private static final long BUDGET = 300_000;
 
     /** The views of all sessions together may have this many steps. */
@@ -58,26 +62,26 @@ public final class UnorderedQueues {
      *
      * @param budget the budget of each search; null for the default
      */
-    public static Map<String, Verdict> judge(
+    public static Map<Promise, Verdict> judge(
             List<Checker> checkers, History history, @Nullable Long budget) {
         return new UnorderedQueues(history, budget == null ? BUDGET : budget).judge(checkers);
     }
 
-    private Map<String, Verdict> judge(List<Checker> checkers) {
-        Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        checkers.forEach(checker -> verdicts.put(checker.name(), NOT_KNOWN));
-        for (String model : List.of(LINEARIZABLE, SEQUENTIAL, CAUSAL, PRAM)) {
+    private Map<Promise, Verdict> judge(List<Checker> checkers) {
+        Map<Promise, Verdict> verdicts = new LinkedHashMap<>();
+        checkers.forEach(checker -> verdicts.put(checker.promise(), NOT_KNOWN));
+        for (Promise model : List.of(LINEARIZABLE, SEQUENTIAL, CAUSAL, PRAM)) {
             if (isUndecided(CheckerRunner.closed(verdicts), model)) {
                 verdicts.put(model, asBags(model));
             }
         }
         // The reasons of the implied verdicts tell whether anything tested the promises about
         // reads.
-        Map<String, Verdict> closed = CheckerRunner.closed(verdicts);
+        Map<Promise, Verdict> closed = CheckerRunner.closed(verdicts);
         List<Checker> rest = checkers.stream()
-                .filter(checker ->
-                        isUndecided(closed, checker.name()) || !ordersDequeues(checker.name()))
-                .filter(checker -> !checker.name().equals(LINEARIZABLE)
+                .filter(checker -> isUndecided(closed, checker.promise())
+                        || !ordersDequeues(checker.promise()))
+                .filter(checker -> !checker.promise().equals(LINEARIZABLE)
                         || steps.stream().noneMatch(BagStep::takesAll))
                 .toList();
         CheckerRunner.judge(rest, Dossier.of(history)).forEach((model, verdict) -> {
@@ -88,16 +92,16 @@ public final class UnorderedQueues {
         return CheckerRunner.closed(verdicts);
     }
 
-    private static boolean ordersDequeues(String model) {
-        return List.of(LINEARIZABLE, SEQUENTIAL, CAUSAL, PRAM, "causal-convergence")
+    private static boolean ordersDequeues(Promise model) {
+        return List.of(LINEARIZABLE, SEQUENTIAL, CAUSAL, PRAM, CAUSAL_CONVERGENCE)
                 .contains(model);
     }
 
-    private static boolean isUndecided(Map<String, Verdict> verdicts, String model) {
+    private static boolean isUndecided(Map<Promise, Verdict> verdicts, Promise model) {
         return verdicts.containsKey(model) && verdicts.get(model).status() == Status.UNKNOWN;
     }
 
-    private Verdict asBags(String model) {
+    private Verdict asBags(Promise model) {
         return switch (model) {
             case LINEARIZABLE -> linearizable();
             case SEQUENTIAL -> sequential();

@@ -28,6 +28,8 @@ import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Response;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.RoleSpan;
@@ -75,7 +77,7 @@ final class Sampling {
     private Judged withDurability(Judged judged) {
         List<Judged.Finding> findings = new ArrayList<>(judged.findings());
         findings.add(new Judged.Finding(
-                Checkers.DURABILITY.name(), Checkers.DURABILITY.promise(), durability.verdict()));
+                Promise.DURABILITY, Checkers.DURABILITY.definition(), durability.verdict()));
         return new Judged(
                         judged.variant(),
                         judged.run(),
@@ -88,9 +90,8 @@ final class Sampling {
 
     private static List<Judged.Measured> replaced(Judged judged, Measure measure, double value) {
         return judged.measures().stream()
-                .map(measured -> measured.measure().equals(measure.name())
-                        ? new Judged.Measured(
-                                measure.name(), measure.summary(), measure.unit(), value)
+                .map(measured -> measured.measure().equals(measure)
+                        ? new Judged.Measured(measure, value)
                         : measured)
                 .toList();
     }
@@ -119,10 +120,10 @@ final class Sampling {
             return List.of();
         }
         Judged known = comparable();
-        Set<String> decided = new TreeSet<>();
+        Set<Subject> decided = new TreeSet<>(Subject.BY_KEY);
         known.findings().stream()
                 .filter(finding -> finding.verdict().status() != Verdict.Status.UNKNOWN)
-                .forEach(finding -> decided.add(finding.checker()));
+                .forEach(finding -> decided.add(finding.subject()));
         known.measures().stream()
                 .filter(measure -> !Double.isNaN(measure.value()))
                 .forEach(measure -> decided.add(measure.measure()));
@@ -135,8 +136,8 @@ final class Sampling {
     /** The verdicts and measures for the comparison: aborts count single attempts, and an untested durability is left out. */
     private Judged comparable() {
         List<Judged.Finding> findings = clientView.findings().stream()
-                .filter(finding -> finding.verdict().tested()
-                        || !finding.checker().equals(Checkers.DURABILITY.name()))
+                .filter(finding ->
+                        finding.verdict().tested() || !finding.subject().equals(Promise.DURABILITY))
                 .toList();
         return new Judged(
                 clientView.variant(),
@@ -148,17 +149,17 @@ final class Sampling {
 
     /** The run's sample. A script of transactions that ran one statement at a time (lockstep) gives outcomes, but no times. */
     RunSample sample(boolean lockstep) {
-        Map<String, Verdict.Status> verdicts = new LinkedHashMap<>();
+        Map<Subject, Verdict.Status> verdicts = new LinkedHashMap<>();
         comparable()
                 .findings()
                 .forEach(finding ->
-                        verdicts.put(finding.checker(), finding.verdict().status()));
+                        verdicts.put(finding.subject(), finding.verdict().status()));
         if (run.history().operations().stream()
                 .anyMatch(
                         operation -> !operation.isRead() && operation.outcome() == Outcome.INFO)) {
             // A change without an answer overlaps all later reads, of which a safe register then
             // promises nothing.
-            verdicts.replace("safe", Verdict.Status.VALID, Verdict.Status.UNKNOWN);
+            verdicts.replace(Promise.SAFE, Verdict.Status.VALID, Verdict.Status.UNKNOWN);
         }
         if (succeeded().findAny().isEmpty()) {
             verdicts.replaceAll((name, status) -> Verdict.Status.UNKNOWN);

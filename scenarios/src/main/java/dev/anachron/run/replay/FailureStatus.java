@@ -1,5 +1,6 @@
 package dev.anachron.run.replay;
 
+import dev.anachron.check.Measure;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.harm.ViolationRanking;
@@ -28,7 +29,7 @@ public record FailureStatus(
         Stream.concat(
                         ViolationRanking.mostTelling(now).filter(now.findings()::contains).stream(),
                         now.findings().stream())
-                .forEach(finding -> status.put(finding.checker(), finding.status()));
+                .forEach(finding -> status.put(finding.subject().key(), finding.status()));
         Set<String> before = new LinkedHashSet<>();
         stored.verdicts().forEach((checker, verdict) -> {
             if (verdict.equals(Status.INVALID.text())) {
@@ -37,12 +38,11 @@ public record FailureStatus(
             }
         });
         for (Judged.Met outcome : now.expectations()) {
-            String measure = outcome.expectation().subject();
-            if (!now.verdicts().containsKey(measure)) {
-                String name = "the expectation on " + measure;
+            if (outcome.expectation().subject() instanceof Measure measure) {
+                String name = "the expectation on " + measure.key();
                 Status missed = outcome.refuted() ? Status.INVALID : Status.UNKNOWN;
                 status.put(name, outcome.met() ? Status.VALID : missed);
-                if (unmet.contains(measure)) {
+                if (unmet.contains(measure.key())) {
                     before.add(name);
                 }
             }

@@ -1,8 +1,10 @@
 package dev.anachron.run.replay;
 
 import dev.anachron.base.Lists;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.result.DamagedResultException;
@@ -16,6 +18,7 @@ import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Subject;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -135,7 +138,7 @@ public final class Regression {
         SortedMap<String, Change> changed = new TreeMap<>();
         Map<String, String> expected = new TreeMap<>();
         now.expectations()
-                .forEach(met -> expected.put(met.expectation().subject(), met.measured()));
+                .forEach(met -> expected.put(met.expectation().subject().key(), met.measured()));
         variant.numbers()
                 .forEach((measure, then) -> changed.put(
                         measure,
@@ -145,7 +148,7 @@ public final class Regression {
             if (!(Math.abs(measured.value() - then) < ROUNDING)) {
                 String before = Judgement.number(then, measured.unit());
                 String repeated = Judgement.number(measured.value(), measured.unit());
-                changed.put(measure, new Change(measure, before, repeated, ""));
+                changed.put(measure.key(), new Change(measure.key(), before, repeated, ""));
             }
         });
         return Lists.filter(changed.values(), change -> !change.then().equals(change.now()));
@@ -155,7 +158,10 @@ public final class Regression {
     private static List<Change> changedVerdicts(StoredResult.Variant then, Judged now) {
         List<Change> changed = new ArrayList<>();
         then.verdicts().forEach((checker, verdict) -> {
-            Verdict other = Judgement.asking(checker, now).verdicts().get(checker);
+            Subject promise = SubjectNames.parse(checker);
+            Verdict other = Findings.named(Judgement.asking(promise, now), promise)
+                    .map(Judged.Finding::verdict)
+                    .orElse(null);
             if (other == null) {
                 changed.add(new Change(checker, verdict, "not asked", ""));
             } else if (!other.status().text().equals(verdict)) {

@@ -80,12 +80,12 @@ public record Twin(
         List<Effect> effects = new ArrayList<>();
         for (Measured measured : first.measures()) {
             Effect effect = new Effect(
-                    measured.measure(),
+                    measured.measure().key(),
                     measured.unit(),
                     measured.result(),
                     second.measured(measured.measure()).result());
             boolean absent = effect.first().isAbsent() && effect.second().isAbsent();
-            if (!absent && first.variant().expects(effect.measure())) {
+            if (!absent && first.variant().expects(measured.measure())) {
                 effects.add(effect);
             }
         }

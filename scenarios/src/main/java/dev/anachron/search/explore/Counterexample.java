@@ -5,20 +5,21 @@ import dev.anachron.load.EditableScenario;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.report.text.DescriptionParts;
 import dev.anachron.spi.Timer;
+import dev.anachron.subject.Promise;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** The steps by which the state search broke a promise. It words them as sentences, and writes a scenario that replays exactly these steps. */
 public final class Counterexample {
-    private final String promise;
+    private final Promise promise;
     private final Frame frame;
     private final Prologue prologue;
     private final List<Transition> path;
     private final Space space;
 
     Counterexample(
-            String promise, Frame frame, Prologue prologue, List<Transition> path, Space space) {
+            Promise promise, Frame frame, Prologue prologue, List<Transition> path, Space space) {
         this.promise = promise;
         this.frame = frame;
         this.prologue = prologue;
@@ -27,7 +28,7 @@ public final class Counterexample {
     }
 
     /** The promise that is broken, by the name of its checker. */
-    public String promise() {
+    public Promise promise() {
         return promise;
     }
 
@@ -79,7 +80,7 @@ public final class Counterexample {
             }
         }
         return frame.continued(flights.yaml(), faults, atNanos + stepNanos)
-                .with("expect", "{ " + promise + ": violated }");
+                .with("expect", "{ " + promise.key() + ": violated }");
     }
 
     private static String timeout(NodeId node, Timer timer) {

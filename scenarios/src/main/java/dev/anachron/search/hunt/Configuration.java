@@ -43,63 +43,62 @@ record Configuration(
     /** The share of configurations whose clients retry as written, since the hunt's retries can hide a lost request. */
     private static final double WRITTEN_RETRIES = 0.15;
 
-    static Configuration draw(Subject subject, RandomStream random) {
-        Subject.Size size =
-                random.chance(0.3) ? subject.sizes.getFirst() : random.pick(subject.sizes);
+    static Configuration draw(HuntedScenario hunted, RandomStream random) {
+        HuntedScenario.Size size =
+                random.chance(0.3) ? hunted.sizes.getFirst() : random.pick(hunted.sizes);
         EditableScenario draft = size.draft();
-        for (Map.Entry<String, List<String>> setting : subject.varied.entrySet()) {
+        for (Map.Entry<String, List<String>> setting : hunted.varied.entrySet()) {
             draft = draft.with(
                     "cluster.settings." + setting.getKey(),
                     TREES.of(random.pick(setting.getValue())));
         }
-        Setup calm = subject.varied.isEmpty() ? size.setup() : draft.setup().orElse(size.setup());
-        for (Map.Entry<String, List<String>> free : subject.thresholds.entrySet()) {
+        Setup calm = hunted.varied.isEmpty() ? size.setup() : draft.setup().orElse(size.setup());
+        for (Map.Entry<String, List<String>> free : hunted.thresholds.entrySet()) {
             if (random.chance(0.4)) {
                 draft = draft.withText(
                         "cluster.settings." + free.getKey(), random.pick(free.getValue()));
             }
         }
-        Obligation obligation = obligation(subject, calm, random);
-        TimeScales scales = TimeScales.draw(subject, random);
+        Obligation obligation = obligation(hunted, calm, random);
+        TimeScales scales = TimeScales.draw(hunted, random);
         // The clients' timeouts are meant for the written latency, so that stays with them.
         boolean writtenTimes = random.chance(WRITTEN_RETRIES);
-        if (!subject.scope.keeps(Scope.Part.LATENCY)
+        if (!hunted.scope.keeps(Scope.Part.LATENCY)
                 && !writtenTimes
                 && obligation.tolerated().contains(FailureMode.DELAY)) {
             draft = draft.with(
-                    "network.latency", scales.latency(subject.timeoutsNanos.getFirst(), random));
+                    "network.latency", scales.latency(hunted.timeoutsNanos.getFirst(), random));
         }
         Set<FailureMode> tolerated = new TreeSet<>(obligation.tolerated());
         // Such a protocol need not recover from reordering, so only runs without it test that it
         // recovers.
         if (calm.cluster().protocol().reliesOnOrder()
-                && subject.scope.faults().isEmpty()
+                && hunted.scope.faults().isEmpty()
                 && random.chance(0.5)) {
             tolerated.remove(FailureMode.REORDERING);
         }
         // Such a crash voids the obligation's promises, so it comes only on request.
         if (calm.cluster().work().crashLosesWrites()
-                && subject.scope.faults().isEmpty()
+                && hunted.scope.faults().isEmpty()
                 && !obligation.promises().isEmpty()
                 && !tolerated.contains(FailureMode.STORAGE_LOSS)) {
             tolerated.remove(FailureMode.CRASH);
         }
         // Kinds that the user names are equally important.
-        List<RandomFaultKind> kinds = subject.kinds.stream()
+        List<RandomFaultKind> kinds = hunted.kinds.stream()
                 .filter(kind -> isTolerated(kind, tolerated))
                 .filter(kind -> kind != RandomFaultKind.BYZANTINE || obligation.traitors() > 0)
                 .filter(kind -> kind != RandomFaultKind.POWER_CUT
                         || calm.cluster().work().flushEveryNanos() == 0
                         || obligation.tolerated().contains(FailureMode.STORAGE_LOSS))
                 .flatMap(kind ->
-                        Collections.nCopies(
-                                subject.scope.faults().isEmpty() ? kind.weight : 1, kind)
+                        Collections.nCopies(hunted.scope.faults().isEmpty() ? kind.weight : 1, kind)
                                 .stream())
                 .toList();
         List<String> nodes = Parties.names(calm.cluster().nodes());
-        boolean keepsRetries = writtenTimes || subject.scope.keeps(Scope.Part.RETRIES);
+        boolean keepsRetries = writtenTimes || hunted.scope.keeps(Scope.Part.RETRIES);
         return new Configuration(
-                Load.drawn(draft, calm, subject, scales, keepsRetries, random),
+                Load.drawn(draft, calm, hunted, scales, keepsRetries, random),
                 calm,
                 scales,
                 kinds,
@@ -107,16 +106,16 @@ record Configuration(
                         .subList(0, obligation.traitors()),
                 obligation.promises().stream().anyMatch(RequiredPromises::needsFinalReads),
                 obligation.tolerated().contains(FailureMode.STORAGE_LOSS)
-                        && subject.scope.faults().contains(RandomFaultKind.DISK));
+                        && hunted.scope.faults().contains(RandomFaultKind.DISK));
     }
 
     /** Draws the promises to test. Unless the user names faults, it prefers those that tolerate few failures, since more promises are judged then. */
-    private static Obligation obligation(Subject subject, Setup calm, RandomStream random) {
-        List<Obligation> obligations = subject.requiredPromises.obligations(calm);
+    private static Obligation obligation(HuntedScenario hunted, Setup calm, RandomStream random) {
+        List<Obligation> obligations = hunted.requiredPromises.obligations(calm);
         if (obligations.isEmpty()) {
             return new Obligation(List.of(), EnumSet.copyOf(FailureMode.BENIGN), 0, true);
         }
-        if (!subject.scope.faults().isEmpty()) {
+        if (!hunted.scope.faults().isEmpty()) {
             return random.pick(obligations);
         }
         return Stream.generate(() -> random.pick(obligations))

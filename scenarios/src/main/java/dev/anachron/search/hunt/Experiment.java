@@ -36,20 +36,20 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
     }
 
     /** The length of the run, which is enough for faults that strike late, and for the quiet time after them. */
-    long durationNanos(Subject subject) {
-        return endNanos + subject.aftermathNanos();
+    long durationNanos(HuntedScenario hunted) {
+        return endNanos + hunted.aftermathNanos();
     }
 
     /** This experiment without the kind of faults that the scenario's system refuses, if that makes it valid. */
-    Experiment accepted(Subject subject) {
-        if (!subject.hasRefusals || draft(subject).setup().isPresent()) {
+    Experiment accepted(HuntedScenario hunted) {
+        if (!hunted.hasRefusals || draft(hunted).setup().isPresent()) {
             return this;
         }
         return faults.stream()
                 .map(RandomFault::kind)
                 .distinct()
                 .map(this::without)
-                .filter(fewer -> fewer.draft(subject).setup().isPresent())
+                .filter(fewer -> fewer.draft(hunted).setup().isPresent())
                 .findFirst()
                 .orElse(this);
     }
@@ -60,19 +60,19 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
     }
 
     /** The experiment as a scenario. */
-    EditableScenario draft(Subject subject) {
+    EditableScenario draft(HuntedScenario hunted) {
         EditableScenario draft = configuration
                 .draft()
                 .with("seed", TREES.of(seed))
-                .with("duration", TREES.of(Quantities.durationText(durationNanos(subject))));
+                .with("duration", TREES.of(Quantities.durationText(durationNanos(hunted))));
         long lastNanos =
                 faults.stream().mapToLong(RandomFault::atNanos).reduce(endNanos, Math::max);
         Optional<EditableScenario> asWritten =
-                subject.withFinalReads(draft, lastNanos + subject.longestTimeoutNanos());
+                hunted.withFinalReads(draft, lastNanos + hunted.longestTimeoutNanos());
         if (asWritten.isPresent()) {
             draft = asWritten.get();
         } else if (configuration.finalReads()) {
-            Set<String> keys = subject.calibration.commands().stream()
+            Set<String> keys = hunted.calibration.commands().stream()
                     .map(Command::key)
                     .distinct()
                     .limit(KEYS_AT_MOST)
@@ -82,7 +82,7 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
                     configuration.calm(),
                     keys,
                     endNanos,
-                    endNanos + Math.max(subject.quietNanos(), Convergence.QUIET_NANOS) * 3 / 2);
+                    endNanos + Math.max(hunted.quietNanos(), Convergence.QUIET_NANOS) * 3 / 2);
         }
         return faults.isEmpty()
                 ? draft

@@ -19,12 +19,12 @@ final class ExperimentReader {
     /** Later than any fault. */
     private static final String LONG_ENOUGH = "1000h";
 
-    private final Subject subject;
+    private final HuntedScenario hunted;
     private final IdentityHashMap<Configuration, VariantContent> contents = new IdentityHashMap<>();
     private final IdentityHashMap<RandomFault, PlannedFault> faults = new IdentityHashMap<>();
 
-    ExperimentReader(Subject subject) {
-        this.subject = subject;
+    ExperimentReader(HuntedScenario hunted) {
+        this.hunted = hunted;
     }
 
     /** The set-up of the experiment's {@link Experiment#draft draft}; empty if that is invalid. */
@@ -35,13 +35,13 @@ final class ExperimentReader {
                 .limit(1)
                 .anyMatch(fault -> fault.kind() == RandomFaultKind.TIMEOUT);
         VariantContent content = configuration.finalReads()
-                        || subject.hasFinalReads()
-                        || subject.hasRefusals
+                        || hunted.hasFinalReads()
+                        || hunted.hasRefusals
                         || choosesLeader
                 ? null
                 : contents.computeIfAbsent(configuration, ExperimentReader::content);
         if (content == null) {
-            return experiment.draft(subject).setup();
+            return experiment.draft(hunted).setup();
         }
         List<RandomFault> unread = experiment.faults().stream()
                 .filter(fault -> !faults.containsKey(fault))
@@ -55,12 +55,12 @@ final class ExperimentReader {
         for (int i = 0; i < read.size(); i++) {
             faults.put(unread.get(i), read.get(i));
         }
-        long durationNanos = experiment.durationNanos(subject);
+        long durationNanos = experiment.durationNanos(hunted);
         List<PlannedFault> planned =
                 experiment.faults().stream().map(faults::get).toList();
         // A delay that lasts the whole run also changes the default timeouts.
         return planned.stream().anyMatch(fault -> fault.delaysAllOf(durationNanos))
-                ? experiment.draft(subject).setup()
+                ? experiment.draft(hunted).setup()
                 : Optional.ofNullable(content.setup())
                         .map(calm -> calm.lasting(durationNanos).with(planned));
     }

@@ -60,7 +60,7 @@ public record FailedRun(
 
     /** A wrong answer from sound logs has another cause than one from damaged logs. */
     private boolean damagesLogs() {
-        return Guard.PROMISES.contains(symptom.subject());
+        return Guard.PROMISES.contains(symptom.promise());
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.anachron.search.hunt;
 
 import dev.anachron.check.Checkers;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
@@ -14,6 +15,8 @@ import dev.anachron.search.shrink.Shrink;
 import dev.anachron.search.shrink.Specimen;
 import dev.anachron.spi.StepRule;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.Design.Part;
 import dev.anachron.trace.BrokenRule;
 import java.util.ArrayList;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Hunt {
     private final EditableScenario written;
-    private final Subject subject;
+    private final HuntedScenario hunted;
 
     /**
      * When a hunt without a finding ends: at whichever limit comes first.
@@ -90,52 +93,55 @@ public final class Hunt {
      */
     public Hunt(EditableScenario written, Scope scope) {
         this.written = written;
-        this.subject = new Subject(written, scope);
+        this.hunted = new HuntedScenario(written, scope);
     }
 
     /** The promises of the protocol that are not judged, since the scenario does not meet their preconditions. Isolation levels are left out. */
     public List<String> unpromised() {
-        List<String> judged = subject.requiredPromises.obligations(subject.calm).stream()
+        List<Promise> judged = hunted.requiredPromises.obligations(hunted.calm).stream()
                 .flatMap(obligation -> obligation.promises().stream())
                 .toList();
-        return subject.calm.cluster().protocol().promises().stream()
+        return hunted.calm.cluster().protocol().promises().stream()
                 .flatMap(kept -> kept.promises().stream())
-                .filter(promise -> subject.scope.judges(promise) && subject.varied.isEmpty())
+                .map(SubjectNames::parse)
+                .filter(promise -> hunted.scope.judges(promise) && hunted.varied.isEmpty())
                 .filter(promise -> Checkers.OF_TRANSACTIONS.stream()
-                        .noneMatch(level -> level.name().equals(promise)))
+                        .noneMatch(level -> level.promise() == promise))
                 .filter(promise -> !isImplied(promise, judged))
+                .map(Subject::key)
                 .distinct()
                 .toList();
     }
 
     /** The promises that are judged only because the user names them, although the protocol states others. */
     public List<String> unstated() {
-        List<Obligation> obligations = subject.requiredPromises.obligations(subject.calm);
-        List<String> stated = obligations.stream()
+        List<Obligation> obligations = hunted.requiredPromises.obligations(hunted.calm);
+        List<Promise> stated = obligations.stream()
                 .filter(Obligation::stated)
                 .flatMap(obligation -> obligation.promises().stream())
                 .toList();
         return obligations.stream()
                 .flatMap(obligation -> obligation.promises().stream())
-                .filter(promise -> !subject.calm.cluster().protocol().promises().isEmpty()
+                .filter(promise -> !hunted.calm.cluster().protocol().promises().isEmpty()
                         && !isImplied(promise, stated))
+                .map(Promise::key)
                 .distinct()
                 .toList();
     }
 
     /** The kinds of operations that the hunt tries beside those of the scenario. */
     public List<OtherOperation> operations() {
-        return subject.operations;
+        return hunted.operations;
     }
 
     /** The settings that the hunt changes because the protocol marks them as free. */
     public List<String> thresholds() {
-        return List.copyOf(subject.thresholds.keySet());
+        return List.copyOf(hunted.thresholds.keySet());
     }
 
     /** The free values that the hunt cannot use, each as {@code name=value}. */
     public List<String> unusableValues() {
-        return List.copyOf(subject.unusableValues);
+        return List.copyOf(hunted.unusableValues);
     }
 
     /** The rule that broke first on the way to a broken promise, which is closer to the mistake. */
@@ -144,17 +150,17 @@ public final class Hunt {
         return smallest.setup()
                 .filter(setup -> failedRun.symptom().kind() == FailureSignature.Kind.VIOLATION)
                 .map(setup ->
-                        new Oracle(subject).judge(setup, smallest.seed(), null).assessment())
+                        new Oracle(hunted).judge(setup, smallest.seed(), null).assessment())
                 .flatMap(ended ->
                         ended.run().trace().aftermath().steps().broken().entrySet().stream()
                                 .findFirst());
     }
 
     public Unreached unreached(HuntStatistics statistics) {
-        return Unreached.by(statistics, subject);
+        return Unreached.by(statistics, hunted);
     }
 
-    private static boolean isImplied(String promise, List<String> others) {
+    private static boolean isImplied(Subject promise, List<Promise> others) {
         return others.stream()
                 .anyMatch(other -> other.equals(promise)
                         || (Lattice.has(other) && Lattice.implied(other).contains(promise)));
@@ -173,7 +179,7 @@ public final class Hunt {
             @Nullable Integer jobs,
             Watcher watcher)
             throws InterruptedException {
-        Rounds rounds = new Rounds(written, subject);
+        Rounds rounds = new Rounds(written, hunted);
         rounds.watchedBy(watcher);
         HuntStatistics statistics = new HuntStatistics();
         List<FailedRun> causes = new ArrayList<>();
@@ -198,13 +204,13 @@ public final class Hunt {
                         }
                         watcher.counted(statistics, causes);
                         return result.statistics().runs() > 0
-                                && (causes.isEmpty() || subject.scope.all());
+                                && (causes.isEmpty() || hunted.scope.all());
                     });
         } finally {
             rounds.end();
         }
         return new Result(
-                statistics, causes, lookalikes, statistics.doubts(subject.scope.promises()));
+                statistics, causes, lookalikes, statistics.doubts(hunted.scope.promises()));
     }
 
     /** The rounds of one part in their order. A round after the end of the budget has no runs. */
@@ -251,7 +257,7 @@ public final class Hunt {
     /** The smallest scenario with the symptom of a failed run, with a limit on the runs for shrinking, and on those for rounding. */
     public EditableScenario smallest(
             FailedRun failedRun, int runs, int jobs, Shrink.Watcher watcher) {
-        return new Reduction(subject, failedRun.symptom(), written.rewritten(failedRun.yaml()))
+        return new Reduction(hunted, failedRun.symptom(), written.rewritten(failedRun.yaml()))
                 .smallest(runs, jobs, watcher);
     }
 
@@ -259,6 +265,6 @@ public final class Hunt {
     public Optional<Specimen> told(
             FailedRun failedRun, EditableScenario smallest, TraceStores stores)
             throws InvalidScenarioException {
-        return new Reduction(subject, failedRun.symptom(), smallest).told(stores);
+        return new Reduction(hunted, failedRun.symptom(), smallest).told(stores);
     }
 }

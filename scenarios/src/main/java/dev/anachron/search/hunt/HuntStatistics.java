@@ -10,6 +10,7 @@ import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.subject.Subject;
 
 import java.io.Serializable;
 import java.util.Collections;
@@ -56,7 +57,7 @@ public final class HuntStatistics implements Serializable {
         Assessment ended = result.assessment();
         if (ended != null) {
             Run run = ended.run();
-            List<String> promises = ended.tested();
+            List<String> promises = Subject.keys(ended.tested());
             promises.forEach(promise -> tested.merge(promise, 1L, Long::sum));
             meaningfulRuns += !promises.isEmpty() && hasWorked(run) ? 1 : 0;
             events += run.events();

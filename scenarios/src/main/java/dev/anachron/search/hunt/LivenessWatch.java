@@ -16,6 +16,7 @@ import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.AppliedEntries;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
@@ -307,7 +308,7 @@ final class LivenessWatch {
                     ? null
                     : new FailureSignature(
                             FailureSignature.Kind.LAG,
-                            Scope.LIVENESS,
+                            Promise.LIVENESS.key(),
                             behind.node() + " has not applied entry " + behind.entry() + " in the "
                                     + SimTime.span(quietNanos) + " after "
                                     + SimTime.moment(sinceNanos)
@@ -317,7 +318,7 @@ final class LivenessWatch {
                 stalled.size() > 1 ? "operation" : stalled.getFirst().reads ? "read" : "change";
         return new FailureSignature(
                 FailureSignature.Kind.STALL,
-                Scope.LIVENESS,
+                Promise.LIVENESS.key(),
                 "No " + what + " succeeded in the " + SimTime.span(quietNanos) + " after "
                         + SimTime.moment(sinceNanos) + ", although "
                         + (permanentFaults.isEmpty() ? "all nodes were" : "enough nodes were")

@@ -104,12 +104,12 @@ final class Load {
     static EditableScenario drawn(
             EditableScenario frame,
             Setup calm,
-            Subject subject,
+            HuntedScenario hunted,
             TimeScales scales,
             boolean keepsRetries,
             RandomStream random) {
         int count = frame.size("clients");
-        if (subject.scope.keeps(Scope.Part.LOAD) || count != calm.clients().size() || count == 0) {
+        if (hunted.scope.keeps(Scope.Part.LOAD) || count != calm.clients().size() || count == 0) {
             return frame;
         }
         // Clients that outpace the disks would keep a correct cluster from serving.
@@ -119,16 +119,16 @@ final class Load {
                 Math.max(3 * stepNanos, scales.gapNanos() * random.pick(List.of(5, 15, 40)) / 10);
         long retryNanos = Times.rounded(Math.max(
                 12 * stepNanos,
-                subject.longestTimeoutNanos() * random.pick(List.of(1, 3, 10)) / 10));
+                hunted.longestTimeoutNanos() * random.pick(List.of(1, 3, 10)) / 10));
         String reads = random.pick(List.of("20%", "50%", "50%", "80%"));
         boolean oneKey = random.chance(0.7)
                 && !calm.cluster().shards().divided()
                 && !calm.cluster().transactions();
-        OtherOperation other = subject.operations.isEmpty() || random.chance(0.6)
+        OtherOperation other = hunted.operations.isEmpty() || random.chance(0.6)
                 ? null
                 : random.chance(0.6)
-                        ? subject.operations.getFirst()
-                        : random.pick(subject.operations);
+                        ? hunted.operations.getFirst()
+                        : random.pick(hunted.operations);
         List<Tree> clients = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Tree.Mapping client = client(frame, i + 1);
@@ -156,7 +156,7 @@ final class Load {
                 client = other == null
                         ? withWorkload(client, plan, reads, oneKey)
                         : withOperations(client, plan, other, reads);
-                client = routed(client, calm.cluster(), i, subject.stated && random.chance(0.4));
+                client = routed(client, calm.cluster(), i, hunted.stated && random.chance(0.4));
             }
             clients.add(client);
         }
@@ -164,21 +164,21 @@ final class Load {
     }
 
     /** The scenario with clients whose operations of this kind overlap. */
-    static EditableScenario contending(Subject subject, OtherOperation kind) {
+    static EditableScenario contending(HuntedScenario hunted, OtherOperation kind) {
         List<Tree> clients = new ArrayList<>();
-        for (int i = 0; i < subject.draft.size("clients"); i++) {
-            Tree.Mapping client = client(subject.draft, i + 1)
+        for (int i = 0; i < hunted.draft.size("clients"); i++) {
+            Tree.Mapping client = client(hunted.draft, i + 1)
                     .without("rate")
                     .without("arrivals")
                     .without("waits")
-                    .with(TREES.entry("think", Times.text(subject.longestTimeoutNanos() / 20)));
+                    .with(TREES.entry("think", Times.text(hunted.longestTimeoutNanos() / 20)));
             clients.add(routed(
-                    withOperations(client, subject.calm.clients().get(i), kind, "30%"),
-                    subject.calm.cluster(),
+                    withOperations(client, hunted.calm.clients().get(i), kind, "30%"),
+                    hunted.calm.cluster(),
                     i,
                     false));
         }
-        return subject.draft.with("clients", TREES.of(clients));
+        return hunted.draft.with("clients", TREES.of(clients));
     }
 
     private static Tree.Mapping withOperations(

@@ -16,6 +16,7 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
 import java.util.Collections;
@@ -37,7 +38,7 @@ final class Monitor implements Observer {
     final LivenessWatch recovery;
     boolean endsAtBrokenRule;
 
-    private final Subject subject;
+    private final HuntedScenario hunted;
     private final Shards shards;
     private final List<NodeId> nodes;
     private final Map<String, Guard> guards = new LinkedHashMap<>();
@@ -72,29 +73,29 @@ final class Monitor implements Observer {
     long workedNanos;
 
     Monitor(
-            Subject subject,
+            HuntedScenario hunted,
             Setup setup,
-            List<String> promises,
+            List<Promise> promises,
             List<Command> demanded,
             long leastNanos,
             @Nullable Coverage coverage) {
-        this.subject = subject;
+        this.hunted = hunted;
         this.shards = setup.cluster().shards();
         this.coverage = coverage;
         this.checksSteps = FailureMode.BENIGN.containsAll(SetupFailures.modes(setup));
         this.nodes = setup.cluster().nodes();
-        this.recovery = new LivenessWatch(setup, demanded, subject.quietNanos());
+        this.recovery = new LivenessWatch(setup, demanded, hunted.quietNanos());
         this.state = new ClusterState(nodes);
-        this.coversByMessages = !subject.calibration.vocabulary.cues().contains(Cue.APPEND);
+        this.coversByMessages = !hunted.calibration.vocabulary.cues().contains(Cue.APPEND);
         this.plannedNanos = LongStream.concat(
                         setup.faults().stream().mapToLong(PlannedFault::atNanos),
                         setup.script().stream()
                                 .mapToLong(
-                                        step -> step.atNanos() + 2 * subject.longestTimeoutNanos()))
+                                        step -> step.atNanos() + 2 * hunted.longestTimeoutNanos()))
                 .reduce(
                         setup.endsWithReads()
                                 ? setup.durationNanos()
-                                : Math.max(leastNanos, subject.longestTimeoutNanos()),
+                                : Math.max(leastNanos, hunted.longestTimeoutNanos()),
                         Math::max);
         if (!Collections.disjoint(promises, Guard.PROMISES)) {
             shards.all().forEach(shard -> guards.put(shard.name(), new Guard(promises)));
@@ -102,7 +103,7 @@ final class Monitor implements Observer {
     }
 
     /** Whether the monitor has guarded this promise, and seen a fact that concerns it. */
-    boolean hasTested(String promise) {
+    boolean hasTested(Promise promise) {
         return guards.values().stream().anyMatch(guard -> guard.hasTested(promise));
     }
 
@@ -229,7 +230,7 @@ final class Monitor implements Observer {
 
     @Override
     public void timerSet(NodeId party, Timer timer, long delayNanos) {
-        if (subject.calibration.isBackedOff(delayNanos) && nodes.contains(party)) {
+        if (hunted.calibration.isBackedOff(delayNanos) && nodes.contains(party)) {
             recovery.backedOff(delayNanos);
         }
     }
@@ -255,6 +256,6 @@ final class Monitor implements Observer {
         long quietNanos = recovery.quietForNanos(nowNanos);
         return recovery.demandsAnything()
                 ? recovery.hasWaitedEnough(nowNanos) || (quietNanos >= 0 && recovery.hasServed())
-                : quietNanos >= 2 * subject.longestTimeoutNanos();
+                : quietNanos >= 2 * hunted.longestTimeoutNanos();
     }
 }

@@ -7,7 +7,6 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.convergence.Convergence;
 import dev.anachron.check.invariant.Guard;
-import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
@@ -22,11 +21,11 @@ import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.Aftermath;
 import dev.anachron.trace.CheckedSteps;
-import dev.anachron.trace.FactContradictions;
 import dev.anachron.trace.FaultType;
-import dev.anachron.trace.Storm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one set-up of a hunt and decides whether it failed: by a broken promise or rule, an exception, a storm or a stall. The overseer gets each event. */
-record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) {
+record Oracle(HuntedScenario hunted, LongConsumer overseer, boolean endsAtBrokenRule) {
 
     /** A usual run has a few thousand events. */
     private static final RunLimits USUAL_LIMITS = RunLimits.ofEvents(200_000);
@@ -54,14 +53,14 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
     /** The steps of a checker's search. A harder history is left undecided, since other runs use the time better. */
     private static final long STEPS_AT_MOST = 50_000;
 
-    private static final Map<String, Checker> CHECKERS = Checkers.all().stream()
+    private static final Map<Promise, Checker> CHECKERS = Checkers.all().stream()
             .collect(Collectors.toMap(
-                    Checker::name,
+                    Checker::promise,
                     checker -> checker.within(STEPS_AT_MOST),
                     (first, same) -> first));
 
-    Oracle(Subject subject) {
-        this(subject, events -> {}, false);
+    Oracle(HuntedScenario hunted) {
+        this(hunted, events -> {}, false);
     }
 
     /**
@@ -91,12 +90,12 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
             long leastNanos,
             @Nullable Coverage coverage,
             RunLimits limits) {
-        List<String> promises = subject.requiredPromises.promises(setup);
+        List<Promise> promises = hunted.requiredPromises.promises(setup);
         Monitor monitor = new Monitor(
-                subject,
+                hunted,
                 setup,
                 promises,
-                mustRecover(setup) && !setup.endsWithReads() ? subject.demanded() : List.of(),
+                mustRecover(setup) && !setup.endsWithReads() ? hunted.demanded() : List.of(),
                 leastNanos,
                 coverage);
         monitor.endsAtBrokenRule = endsAtBrokenRule;
@@ -138,7 +137,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
                         planned.fault().failureModes().contains(FailureMode.STORAGE_LOSS));
     }
 
-    private Assessment assessed(Run run, Setup setup, List<String> promises, Monitor monitor) {
+    private Assessment assessed(Run run, Setup setup, List<Promise> promises, Monitor monitor) {
         Guard.Breach breach = monitor.breach();
         Aftermath end = run.trace().aftermath();
         if (end.storm() != null) {
@@ -147,15 +146,16 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
             return new Assessment(run, Map.of(breach.promise(), breach.verdict()));
         }
         Dossier dossier = new Dossier(run.history(), run.trace());
-        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        Map<Subject, Verdict> verdicts = new LinkedHashMap<>();
         // A node may refuse to work with a damaged disk.
         if (damagesDisks(setup)
-                ? subject.scope.promises().contains(NoExceptions.NAME)
-                : subject.scope.judges(NoExceptions.NAME)) {
-            verdicts.put(NoExceptions.NAME, Checkers.NO_EXCEPTIONS.judge(dossier));
+                ? hunted.scope.names(Promise.NO_EXCEPTIONS)
+                : hunted.scope.judges(Promise.NO_EXCEPTIONS)) {
+            verdicts.put(Promise.NO_EXCEPTIONS, Checkers.NO_EXCEPTIONS.judge(dossier));
         }
         if (!end.exceptions().isEmpty()) {
-            verdicts.putIfAbsent(NoExceptions.NAME, Verdict.unknown("An exception ended the run."));
+            verdicts.putIfAbsent(
+                    Promise.NO_EXCEPTIONS, Verdict.unknown("An exception ended the run."));
             return new Assessment(run, verdicts);
         } else if (endsAtBrokenRule && !end.steps().broken().isEmpty()) {
             return new Assessment(run, ruleVerdicts(dossier));
@@ -164,11 +164,11 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
                 .filter(monitor::hasTested)
                 .forEach(promise -> verdicts.put(promise, KEPT));
         verdicts.putAll(verdicts(promises, dossier, monitor));
-        if (subject.scope.promises().contains(Storm.PROMISE)) {
-            verdicts.put(Storm.PROMISE, KEPT);
+        if (hunted.scope.names(Promise.NO_STORMS)) {
+            verdicts.put(Promise.NO_STORMS, KEPT);
         }
         if (monitor.recovery.hasServedAny()) {
-            verdicts.put(Scope.LIVENESS, KEPT);
+            verdicts.put(Promise.LIVENESS, KEPT);
         }
         FailureSignature stall = monitor.recovery.stall(run.simulatedNanos());
         if (stall != null && staysStalled(setup, run, monitor.recovery)) {
@@ -189,7 +189,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
             long backNanos = run.simulatedNanos() + restNanos;
             long leastNanos = backNanos + 2 * quietNanos;
             Monitor monitor =
-                    new Monitor(subject, rested, List.of(), subject.demanded(), leastNanos, null);
+                    new Monitor(hunted, rested, List.of(), hunted.demanded(), leastNanos, null);
             monitor.restEndsNanos = backNanos;
             Promises recovers = later -> new Assessment(
                     later, Map.of(), monitor.recovery.stall(later.simulatedNanos()), null);
@@ -208,39 +208,37 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
     }
 
     /** The verdicts on the protocol's step rules, beginning with the rule that broke first. */
-    private Map<String, Verdict> ruleVerdicts(Dossier run) {
+    private Map<Subject, Verdict> ruleVerdicts(Dossier run) {
         CheckedSteps steps = run.trace().aftermath().steps();
-        List<String> ruleNames = new ArrayList<>();
-        steps.broken().keySet().forEach(rule -> ruleNames.add(rule.text()));
-        if (steps.contradiction() != null
-                || subject.scope.promises().contains(FactContradictions.PROMISE)) {
-            ruleNames.add(FactContradictions.PROMISE);
+        List<Promise> rules = new ArrayList<>();
+        steps.broken().keySet().forEach(rule -> rules.add(Promise.of(rule)));
+        if (steps.contradiction() != null || hunted.scope.names(Promise.CONSISTENT_FACTS)) {
+            rules.add(Promise.CONSISTENT_FACTS);
         }
-        Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        checkers(ruleNames).forEach(checker -> verdicts.put(checker.name(), checker.judge(run)));
+        Map<Subject, Verdict> verdicts = new LinkedHashMap<>();
+        checkers(rules).forEach(checker -> verdicts.put(checker.promise(), checker.judge(run)));
         steps.tests().forEach((rule, tests) -> {
             if (tests > 0 && steps.contradiction() == null) {
-                verdicts.putIfAbsent(rule.text(), KEPT);
+                verdicts.putIfAbsent(Promise.of(rule), KEPT);
             }
         });
-        verdicts.keySet().removeIf(name -> !subject.scope.judges(name));
+        verdicts.keySet().removeIf(rule -> !hunted.scope.judges(rule));
         return verdicts;
     }
 
     /** The verdicts that the monitor cannot give. Those that follow from linearizability are not searched for. */
-    private Map<String, Verdict> verdicts(List<String> promises, Dossier run, Monitor monitor) {
+    private Map<Subject, Verdict> verdicts(List<Promise> promises, Dossier run, Monitor monitor) {
         List<Checker> checkers = checkers(promises.stream()
                 .filter(promise -> !Guard.PROMISES.contains(promise))
                 .filter(promise -> !RequiredPromises.needsFinalReads(promise)
                         || hasSettled(run, monitor.recovery))
                 .toList());
-        Map<String, Verdict> verdicts = new LinkedHashMap<>(CheckerRunner.forHunt(checkers, run));
-        Limits.of(subject.limits)
-                .forEach(limit -> verdicts.put(limit.measure().name(), limit.judge(run)));
+        Map<Subject, Verdict> verdicts = new LinkedHashMap<>(CheckerRunner.forHunt(checkers, run));
+        Limits.of(hunted.limits).forEach(limit -> verdicts.put(limit.measure(), limit.judge(run)));
         return verdicts;
     }
 
-    private static List<Checker> checkers(List<String> promises) {
+    private static List<Checker> checkers(List<Promise> promises) {
         return Lists.map(promises, promise -> Objects.requireNonNull(CHECKERS.get(promise)));
     }
 
@@ -254,15 +252,15 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
                 && run.history()
                         .reads()
                         .allMatch(read -> read.invokedNanos() < lastNanos + Convergence.QUIET_NANOS
-                                || read.invokedNanos() >= lastNanos + subject.quietNanos());
+                                || read.invokedNanos() >= lastNanos + hunted.quietNanos());
     }
 
     /** All promises that a run breaks if it goes on after its first violation. */
-    List<String> broken(Setup setup, long seed) {
+    List<Subject> broken(Setup setup, long seed) {
         Promises all = run -> new Assessment(
                 run,
                 CheckerRunner.forHunt(
-                        checkers(subject.requiredPromises.promises(setup)),
+                        checkers(hunted.requiredPromises.promises(setup)),
                         new Dossier(run.history(), run.trace())));
         return Stream.ofNullable(new BoundedRun(setup, seed, USUAL_LIMITS, all)
                         .run(Recording.observed(new Observer() {}))

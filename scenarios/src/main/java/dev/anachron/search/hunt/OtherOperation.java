@@ -8,6 +8,7 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.run.bounded.Watchdog;
 import dev.anachron.scenario.Setup;
+import dev.anachron.subject.Promise;
 import dev.anachron.workload.counter.CounterWorkload;
 import dev.anachron.workload.register.RegisterWorkload;
 import java.util.List;
@@ -19,8 +20,6 @@ public enum OtherOperation {
     ADD(Command.Add.class),
     CAS(Command.CompareAndSet.class),
     DELETE(Command.Delete.class);
-
-    private static final String LINEARIZABLE = "linearizable";
 
     /** The successes that a trial run needs, since fewer might be right by chance. */
     private static final int SUCCESSES = 10;
@@ -45,36 +44,36 @@ public enum OtherOperation {
     }
 
     /** The kinds that a store of registers offers with the same promises. */
-    static List<OtherOperation> offered(Subject subject) {
-        Setup calm = subject.calm;
-        boolean mayReplace = !subject.scope.keeps(Scope.Part.LOAD)
-                && !subject.scope.keeps(Scope.Part.OPERATIONS)
-                && (subject.stated || calm.cluster().protocol().promises().isEmpty())
-                && subject.calibration.ended()
-                && subject.limits.isEmpty()
-                && subject.varied.isEmpty()
-                && subject.requiredPromises.promises(calm).stream()
-                        .anyMatch(List.of(LINEARIZABLE, "sequential")::contains)
+    static List<OtherOperation> offered(HuntedScenario hunted) {
+        Setup calm = hunted.calm;
+        boolean mayReplace = !hunted.scope.keeps(Scope.Part.LOAD)
+                && !hunted.scope.keeps(Scope.Part.OPERATIONS)
+                && (hunted.stated || calm.cluster().protocol().promises().isEmpty())
+                && hunted.calibration.ended()
+                && hunted.limits.isEmpty()
+                && hunted.varied.isEmpty()
+                && hunted.requiredPromises.promises(calm).stream()
+                        .anyMatch(List.of(Promise.LINEARIZABLE, Promise.SEQUENTIAL)::contains)
                 && calm.clients().size() > 1
                 && calm.clients().stream()
                         .allMatch(client -> RegisterWorkload.KIND.equals(client.workload()));
         return Stream.of(values())
                 .filter(kind -> mayReplace
                         && calm.cluster().protocol().serves(kind.command)
-                        && Watchdog.over(overseer -> kind.works(subject, overseer))
+                        && Watchdog.over(overseer -> kind.works(hunted, overseer))
                                 .orElse(false))
                 .toList();
     }
 
     /** Few protocols say what they serve, so contending clients try this operation in a run without faults. */
-    private boolean works(Subject subject, LongConsumer overseer) {
-        long timeoutNanos = subject.longestTimeoutNanos();
-        Setup setup = Load.contending(subject, this)
+    private boolean works(HuntedScenario hunted, LongConsumer overseer) {
+        long timeoutNanos = hunted.longestTimeoutNanos();
+        Setup setup = Load.contending(hunted, this)
                 .setup()
                 .map(contending -> contending.lasting(6 * timeoutNanos))
                 .orElse(null);
         if (setup == null
-                || !(new Oracle(subject, overseer, false).judge(setup, 1, null)
+                || !(new Oracle(hunted, overseer, false).judge(setup, 1, null)
                         instanceof RunResult.Passed kept)) {
             return false;
         }
@@ -83,7 +82,7 @@ public enum OtherOperation {
                 .filter(operation -> operation.ok() && command.isInstance(operation.command()))
                 .count();
         return successes >= SUCCESSES
-                && subject.requiredPromises.areSameFor(
-                        all.stream().map(Operation::command).toList(), subject.calm);
+                && hunted.requiredPromises.areSameFor(
+                        all.stream().map(Operation::command).toList(), hunted.calm);
     }
 }

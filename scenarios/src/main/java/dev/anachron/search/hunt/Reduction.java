@@ -1,7 +1,8 @@
 package dev.anachron.search.hunt;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.check.measure.BehindFor;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.engine.Simulation;
 import dev.anachron.fault.Fault;
 import dev.anachron.load.EditableScenario;
@@ -23,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Shrinks a hunt's failed run to a small scenario with the same symptom, and runs that scenario for its story. */
-record Reduction(Subject subject, FailureSignature symptom, EditableScenario draft) {
+record Reduction(HuntedScenario hunted, FailureSignature symptom, EditableScenario draft) {
 
     private static final int RUNS = 4_000;
 
@@ -36,34 +37,31 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     /** Only nodes that are very slow reach this limit. The result then depends on the machine. */
     private static final long PATIENCE_NANOS = SimTime.seconds(120);
 
-    private static final String OUTAGE = "unavailable-for";
-    private static final String RECOVERY = "converged-after";
-
     /** The scenario with a name, and with an expectation that shows the symptom. */
     static EditableScenario expecting(
-            EditableScenario draft, FailureSignature symptom, Subject subject) {
+            EditableScenario draft, FailureSignature symptom, HuntedScenario hunted) {
         EditableScenario named = draft.withText("name", Shrink.name(draft.text("name")));
         return switch (symptom.kind()) {
             case VIOLATION ->
                 named.withText(
                         "expect." + symptom.subject(),
-                        subject.limits.stream()
-                                .filter(limit -> limit.subject().equals(symptom.subject()))
+                        hunted.limits.stream()
+                                .filter(limit -> limit.subject().equals(symptom.promise()))
                                 .flatMap(limit -> Limits.exceeded(limit).stream())
                                 .findFirst()
                                 .orElse("violated"));
             case RULE, CONTRADICTION, EXCEPTION, STORM ->
-                named.withText("expect." + symptom.promise(), "violated");
-            case STALL -> expectingStall(named, RECOVERY, subject);
-            case LAG -> expectingStall(named, BehindFor.NAME, subject);
+                named.withText("expect." + symptom.promise().key(), "violated");
+            case STALL -> expectingStall(named, Measures.CONVERGED_AFTER, hunted);
+            case LAG -> expectingStall(named, Measures.BEHIND_FOR, hunted);
             case ABORT -> named;
         };
     }
 
     private static EditableScenario expectingStall(
-            EditableScenario draft, String measure, Subject subject) {
+            EditableScenario draft, Measure measure, HuntedScenario hunted) {
         return draft.without("expect")
-                .withText("expect." + measure, "> " + Times.text(subject.quietNanos() / 2));
+                .withText("expect." + measure.key(), "> " + Times.text(hunted.quietNanos() / 2));
     }
 
     EditableScenario smallest(int runsAtMost, int jobs, Shrink.Watcher watcher) {
@@ -73,7 +71,7 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
         Setup original = draft.setup().orElseThrow();
         // A run that is only too short or too small exceeds many bounds, too.
         boolean needsFaults =
-                subject.limits.stream().anyMatch(limit -> limit.subject().equals(symptom.subject()))
+                hunted.limits.stream().anyMatch(limit -> limit.subject().equals(symptom.promise()))
                         && !fails(withoutFaults(original), draft.seed());
         Shrink.Test test = (setup, seed) -> isFair(setup, original)
                 && fails(setup, seed)
@@ -91,9 +89,9 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     /** A threshold that the hunt has changed stays only if the failure needs it. */
     private EditableScenario withWrittenThresholds(EditableScenario found) {
         EditableScenario plain = found;
-        for (String name : subject.thresholds.keySet()) {
+        for (String name : hunted.thresholds.keySet()) {
             String path = "cluster.settings." + name;
-            Tree written = subject.draft.at(path);
+            Tree written = hunted.draft.at(path);
             EditableScenario other =
                     written == null ? plain.without(path) : plain.with(path, written);
             if (other.setup().filter(setup -> fails(setup, other.seed())).isPresent()) {
@@ -121,7 +119,7 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     }
 
     private boolean fails(Setup setup, long seed) {
-        FailureSignature other = new Oracle(subject).symptom(setup, seed);
+        FailureSignature other = new Oracle(hunted).symptom(setup, seed);
         return other != null && other.isLike(symptom);
     }
 
@@ -156,11 +154,11 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     private boolean hasFairSize(Setup setup, Setup original) {
         int nodes = setup.cluster().nodes().size();
         int before = original.cluster().nodes().size();
-        if (nodes == before || subject.scope.nodes().contains(nodes)) {
+        if (nodes == before || hunted.scope.nodes().contains(nodes)) {
             return true;
         }
-        return subject.scope.nodes().isEmpty()
-                && !subject.scope.keeps(Scope.Part.NODES)
+        return hunted.scope.nodes().isEmpty()
+                && !hunted.scope.keeps(Scope.Part.NODES)
                 && (symptom.proof() != FailureSignature.Proof.NUMBER || nodes >= 3);
     }
 
@@ -176,16 +174,16 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
 
     /** Runs a stall as an outage, which has a story. If only reads or only changes fail, there is no outage, and the reason is shown instead. */
     private Specimen stall(TraceStores stores) throws InvalidScenarioException {
-        EditableScenario outage = expectingStall(draft, OUTAGE, subject);
+        EditableScenario outage = expectingStall(draft, Measures.OUTAGE, hunted);
         if (!Limits.brokenIn(Specimen.of(outage, stores).judged()).isEmpty()) {
-            return Specimen.told(outage, OUTAGE, stores);
+            return Specimen.told(outage, Measures.OUTAGE, stores);
         }
         return withReason(stores);
     }
 
     private Specimen withReason(TraceStores stores) throws InvalidScenarioException {
         FailureSignature repeated =
-                new Oracle(subject).symptom(draft.setup().orElseThrow(), draft.seed());
+                new Oracle(hunted).symptom(draft.setup().orElseThrow(), draft.seed());
         return Specimen.of(
                 draft.withStory(Objects.requireNonNullElse(repeated, symptom).reason()), stores);
     }

@@ -4,8 +4,8 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checkers;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.invariant.Guard;
-import dev.anachron.check.kafka.OrderedLogs;
 import dev.anachron.client.Guarantee;
 import dev.anachron.client.SessionRules;
 import dev.anachron.scenario.Setup;
@@ -17,6 +17,9 @@ import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Usage;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+import dev.anachron.text.Nearest;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -28,26 +31,25 @@ import java.util.stream.Stream;
 final class RequiredPromises {
 
     /** The promises that do not depend on what clients read. */
-    private static final List<String> INDEPENDENT_OF_READS =
-            Stream.concat(Guard.PROMISES.stream(), Stream.of("durability")).toList();
+    private static final List<Promise> INDEPENDENT_OF_READS = Stream.concat(
+                    Guard.PROMISES.stream(), Stream.of(Promise.DURABILITY))
+            .toList();
 
     /** What is required of a protocol that states no promises. */
-    private static final List<String> USUAL = Stream.concat(
-                    INDEPENDENT_OF_READS.stream(), Stream.of("linearizable"))
+    private static final List<Promise> USUAL = Stream.concat(
+                    INDEPENDENT_OF_READS.stream(), Stream.of(Promise.LINEARIZABLE))
             .toList();
 
     /** What is required of such a protocol if its clients use logs. */
-    private static final List<String> USUAL_FOR_LOGS = Stream.concat(
+    private static final List<Promise> USUAL_FOR_LOGS = Stream.concat(
                     INDEPENDENT_OF_READS.stream().filter(Checkers::appliesToLogs),
-                    Stream.of(OrderedLogs.NAME))
+                    Stream.of(Promise.ORDERED_LOGS))
             .toList();
-
-    private static final String CONVERGENCE = "convergence";
 
     private final Scope scope;
 
-    /** The checkers that the scenario or the command line names. */
-    private final List<String> named;
+    /** The promises that the scenario or the command line names. */
+    private final List<Promise> named;
 
     private final List<Command> commands;
 
@@ -58,14 +60,14 @@ final class RequiredPromises {
      * @param stated whether the protocol itself states these promises
      */
     record Obligation(
-            List<String> promises, Set<FailureMode> tolerated, int traitors, boolean stated) {}
+            List<Promise> promises, Set<FailureMode> tolerated, int traitors, boolean stated) {}
 
     /**
      * Prepares the requirements of one hunt.
      *
      * @param commands a sample of what clients send
      */
-    RequiredPromises(Scope scope, List<String> named, List<Command> commands) {
+    RequiredPromises(Scope scope, List<Promise> named, List<Command> commands) {
         this.scope = scope;
         this.named = named;
         this.commands = commands;
@@ -93,7 +95,7 @@ final class RequiredPromises {
         }
         if (ExpectedLiveness.of(setup).converges()) {
             obligations.add(new Obligation(
-                    List.of(CONVERGENCE), EnumSet.copyOf(FailureMode.BENIGN), 0, true));
+                    List.of(Promise.CONVERGENCE), EnumSet.copyOf(FailureMode.BENIGN), 0, true));
         }
         obligations.add(unstatedObligation(setup, obligations));
         return obligations.stream()
@@ -112,7 +114,7 @@ final class RequiredPromises {
         boolean noneNamed = named.isEmpty() && cluster.protocol().promises().isEmpty();
         // A user who names both a promise and faults wants to know what these do to it.
         boolean despiteAll = !scope.faults().isEmpty();
-        List<String> others = (noneNamed ? usual(setup) : named)
+        List<Promise> others = (noneNamed ? usual(setup) : named)
                 .stream()
                         .filter(promise -> despiteAll
                                 || stated.stream()
@@ -127,9 +129,9 @@ final class RequiredPromises {
         return new Obligation(others, despite, despiteAll ? 1 : 0, false);
     }
 
-    private static List<String> usual(Setup setup) {
+    private static List<Promise> usual(Setup setup) {
         if (setup.cluster().transactions()) {
-            return List.of("durability", "serializable");
+            return List.of(Promise.DURABILITY, Promise.SERIALIZABLE);
         }
         return setup.usesLogs() ? USUAL_FOR_LOGS : USUAL;
     }
@@ -157,11 +159,21 @@ final class RequiredPromises {
         boolean weakened = setup.clients().stream().anyMatch(RequiredPromises::weakensReads);
         return new Obligation(
                 kept.promises().stream()
+                        .filter(key -> scope.judges(SubjectNames.parse(key)))
+                        .map(RequiredPromises::stated)
                         .filter(promise -> !weakened || INDEPENDENT_OF_READS.contains(promise))
                         .toList(),
                 tolerated,
                 traitors,
                 true);
+    }
+
+    /** Protocols name their promises by keys, since they are written against the public API. */
+    private static Promise stated(String key) {
+        return Promise.named(key)
+                .orElseThrow(() -> new UnhuntableException("the protocol states '" + key
+                        + "', which is no promise"
+                        + Nearest.expectation(key, Subject.keys(List.of(Promise.values())))));
     }
 
     /** Whether every shard and version meets the preconditions, with this many lying nodes and this delay of messages. */
@@ -206,7 +218,7 @@ final class RequiredPromises {
     }
 
     /** The promises that must hold despite the faults of a set-up. */
-    List<String> promises(Setup setup) {
+    List<Promise> promises(Setup setup) {
         Set<FailureMode> failures = SetupFailures.modes(setup);
         return obligations(setup).stream()
                 .filter(obligation -> obligation.tolerated().containsAll(failures)
@@ -217,7 +229,7 @@ final class RequiredPromises {
     }
 
     /** Whether a promise is judged by reads at the end, after a time without changes. */
-    static boolean needsFinalReads(String promise) {
-        return promise.equals(CONVERGENCE);
+    static boolean needsFinalReads(Promise promise) {
+        return promise.equals(Promise.CONVERGENCE);
     }
 }

@@ -8,6 +8,7 @@ import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.FailureSignature;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.scenario.Setup;
+import dev.anachron.subject.Subject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,7 +34,7 @@ final class RoundRunner {
     /** After a broken rule, a round goes on for this many runs to break a promise. */
     private static final int RUNS_AFTER_RULE = 3_000;
 
-    private final Subject subject;
+    private final HuntedScenario hunted;
     private final ExperimentReader reader;
     private final Round round;
     private final RandomStream random;
@@ -58,12 +59,12 @@ final class RoundRunner {
     private long lastPulse;
     private @Nullable Configuration configuration;
 
-    RoundRunner(Subject subject, Round round) {
-        this.subject = subject;
-        this.reader = new ExperimentReader(subject);
+    RoundRunner(HuntedScenario hunted, Round round) {
+        this.hunted = hunted;
+        this.reader = new ExperimentReader(hunted);
         this.round = round;
         this.random = RandomStream.root(round.seed()).child("round " + round.index());
-        this.coverage = new Coverage(new Vocabulary(subject.calibration.vocabulary));
+        this.coverage = new Coverage(new Vocabulary(hunted.calibration.vocabulary));
     }
 
     /**
@@ -73,19 +74,19 @@ final class RoundRunner {
      * @param watcher hears of each failed run at once
      */
     Round.Result run(BooleanSupplier goesOn, Hunt.Watcher watcher) {
-        boolean all = subject.scope.all();
-        boolean endsAtRule = !watcher.pursuesRules() && subject.scope.promises().isEmpty();
-        Oracle oracle = new Oracle(subject, events -> pulse.lazySet(pulse.get() + 1), endsAtRule);
+        boolean all = hunted.scope.all();
+        boolean endsAtRule = !watcher.pursuesRules() && hunted.scope.promises().isEmpty();
+        Oracle oracle = new Oracle(hunted, events -> pulse.lazySet(pulse.get() + 1), endsAtRule);
         long runs = round.runs();
         while (statistics.runs() < runs && (failedRuns.isEmpty() || all) && goesOn.getAsBoolean()) {
             FailedRun failedRun = round.first() + statistics.runs() == 0
                     ? runAsWritten(oracle)
-                    : run(nextExperiment().accepted(subject), oracle);
+                    : run(nextExperiment().accepted(hunted), oracle);
             if (failedRun == null) {
                 continue;
             }
             if (failedRun.symptom().kind() != FailureSignature.Kind.RULE
-                    || !subject.scope.promises().isEmpty()
+                    || !hunted.scope.promises().isEmpty()
                     || !watcher.pursuesRules()) {
                 failedRuns.add(failedRun);
                 watcher.seen(failedRun);
@@ -121,10 +122,10 @@ final class RoundRunner {
                 : null;
         if (rare == null) {
             if (configuration == null || statistics.runs() < FRESH_RUNS || random.chance(0.4)) {
-                configuration = Configuration.draw(subject, random);
+                configuration = Configuration.draw(hunted, random);
             }
             FaultSampler sampler = new FaultSampler(configuration, coverage.vocabulary, random);
-            return subject.scope.all() && Dethroning.isPossible(sampler) && random.chance(0.3)
+            return hunted.scope.all() && Dethroning.isPossible(sampler) && random.chance(0.3)
                     ? Dethroning.draw(configuration, random)
                     : sampler.fresh();
         }
@@ -137,10 +138,10 @@ final class RoundRunner {
 
     /** Runs the scenario without faults; returns its run if it has a symptom. */
     private @Nullable FailedRun runAsWritten(Oracle oracle) {
-        EditableScenario written = subject.withoutFaults;
+        EditableScenario written = hunted.withoutFaults;
         Setup whole = written.setup().orElseThrow();
         // A short run would end before it shows a stall. Final reads stay at their time.
-        long neededNanos = subject.aftermathNanos() + LivenessWatch.attemptsNanos(whole);
+        long neededNanos = hunted.aftermathNanos() + LivenessWatch.attemptsNanos(whole);
         EditableScenario scenario = whole.endsWithReads() || whole.durationNanos() >= neededNanos
                 ? written
                 : written.withText("duration", Quantities.durationText(neededNanos));
@@ -153,7 +154,7 @@ final class RoundRunner {
 
     /** Runs an experiment; returns its run if it has a new symptom. */
     private @Nullable FailedRun run(Experiment experiment, Oracle oracle) {
-        Supplier<EditableScenario> scenario = () -> experiment.draft(subject);
+        Supplier<EditableScenario> scenario = () -> experiment.draft(hunted);
         running = scenario;
         Setup setup = reader.setup(experiment).orElse(null);
         if (setup == null) {
@@ -201,10 +202,10 @@ final class RoundRunner {
             return null;
         }
         List<String> broken = new ArrayList<>();
-        if (subject.scope.all() && run != null) {
+        if (hunted.scope.all() && run != null) {
             broken.addAll(rules.keySet());
-            broken.addAll(
-                    oracle.broken(setup.lasting(endNanos + subject.quietNanos()), run.seed()));
+            broken.addAll(Subject.keys(
+                    oracle.broken(setup.lasting(endNanos + hunted.quietNanos()), run.seed())));
         }
         return new FailedRun(
                 // Runs beyond the round continue the one that broke a rule, and have its number.
@@ -212,7 +213,7 @@ final class RoundRunner {
                         ? brokenRules.getFirst().run()
                         : round.first() + statistics.runs(),
                 symptom,
-                Reduction.expecting(cut, symptom, subject).yaml(),
+                Reduction.expecting(cut, symptom, hunted).yaml(),
                 broken,
                 summary.suffered());
     }

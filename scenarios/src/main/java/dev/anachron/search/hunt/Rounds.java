@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Rounds implements Tasks<Round, Round.Result> {
 
     private final EditableScenario written;
-    private final Subject subject;
+    private final HuntedScenario hunted;
     private final Map<Long, RoundRunner> running = new ConcurrentHashMap<>();
 
     private volatile Hunt.Watcher watcher = new Hunt.Watcher() {};
@@ -25,13 +25,13 @@ final class Rounds implements Tasks<Round, Round.Result> {
         public Rounds open() {
             OwnProtocols.checkAssertions();
             EditableScenario draft = EditableScenario.of(yaml);
-            return new Rounds(draft, new Subject(draft, scope));
+            return new Rounds(draft, new HuntedScenario(draft, scope));
         }
     }
 
-    Rounds(EditableScenario written, Subject subject) {
+    Rounds(EditableScenario written, HuntedScenario hunted) {
         this.written = written;
-        this.subject = subject;
+        this.hunted = hunted;
     }
 
     void watchedBy(Hunt.Watcher other) {
@@ -46,7 +46,7 @@ final class Rounds implements Tasks<Round, Round.Result> {
     @Override
     public Round.Result result(Round round) {
         long begunNanos = System.nanoTime();
-        RoundRunner runner = new RoundRunner(subject, round);
+        RoundRunner runner = new RoundRunner(hunted, round);
         running.put(round.index(), runner);
         try {
             return runner.run(
@@ -78,6 +78,6 @@ final class Rounds implements Tasks<Round, Round.Result> {
 
     @Override
     public Errand<Round, Round.Result> errand() {
-        return new Job(written.yaml(), subject.scope);
+        return new Job(written.yaml(), hunted.scope);
     }
 }

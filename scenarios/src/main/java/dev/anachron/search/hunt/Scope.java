@@ -1,6 +1,7 @@
 package dev.anachron.search.hunt;
 
 import dev.anachron.load.nemesis.RandomFaultKind;
+import dev.anachron.subject.Subject;
 
 import java.io.Serializable;
 import java.util.Collections;
@@ -26,9 +27,6 @@ public record Scope(
         Map<String, List<String>> varied,
         boolean all)
         implements Serializable {
-
-    /** The promise that a healthy majority serves again after a quiet time. */
-    public static final String LIVENESS = "liveness";
 
     /** A hunt that chooses everything itself. */
     public static final Scope OPEN = of(List.of());
@@ -62,7 +60,12 @@ public record Scope(
         return kept.contains(part);
     }
 
-    boolean judges(String promise) {
-        return promises.isEmpty() || promises.contains(promise);
+    boolean judges(Subject promise) {
+        return promises.isEmpty() || names(promise);
+    }
+
+    /** Whether the user has named this promise, or this measure with a limit. */
+    boolean names(Subject promise) {
+        return promises.contains(promise.key());
     }
 }

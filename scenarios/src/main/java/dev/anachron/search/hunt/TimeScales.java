@@ -17,11 +17,11 @@ import java.util.List;
  */
 record TimeScales(long timeoutNanos, long latencyNanos, long gapNanos) {
 
-    static TimeScales draw(Subject subject, RandomStream random) {
-        long longest = subject.longestTimeoutNanos();
-        long timeout = random.chance(0.8) ? longest : random.pick(subject.timeoutsNanos);
+    static TimeScales draw(HuntedScenario hunted, RandomStream random) {
+        long longest = hunted.longestTimeoutNanos();
+        long timeout = random.chance(0.8) ? longest : random.pick(hunted.timeoutsNanos);
         // A much shorter timer would make the experiment dense with faults and operations.
-        long shortest = Lists.first(subject.timeoutsNanos, nanos -> nanos >= longest / 30)
+        long shortest = Lists.first(hunted.timeoutsNanos, nanos -> nanos >= longest / 30)
                 .orElseThrow();
         long latency =
                 Times.rounded(Math.min(shortest / 5, timeout / random.pick(List.of(100, 50, 25))));

@@ -5,6 +5,7 @@ import dev.anachron.load.section.MessageTypes;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.StepRule;
 import dev.anachron.step.StepMonitor;
+import dev.anachron.subject.Promise;
 
 import java.util.List;
 
@@ -22,8 +23,8 @@ public record Unreached(
         List<RandomFaultKind> faults,
         List<StepRule> rules,
         boolean lacksRules) {
-    static Unreached by(HuntStatistics runs, Subject subject) {
-        Setup.Cluster cluster = subject.calm.cluster();
+    static Unreached by(HuntStatistics runs, HuntedScenario hunted) {
+        Setup.Cluster cluster = hunted.calm.cluster();
         List<StepRule> rules =
                 StepMonitor.rules(cluster, cluster.shards().all().getFirst()).rules();
         return new Unreached(
@@ -31,13 +32,13 @@ public record Unreached(
                 MessageTypes.ofNodes(cluster.protocol()).stream()
                         .filter(type -> !runs.messages().contains(type))
                         .toList(),
-                subject.kinds.stream()
+                hunted.kinds.stream()
                         .filter(kind -> kind != RandomFaultKind.BYZANTINE
-                                || subject.scope.faults().contains(kind))
+                                || hunted.scope.faults().contains(kind))
                         .filter(kind -> !runs.faults().containsKey(kind.text()))
                         .toList(),
                 rules.stream()
-                        .filter(rule -> subject.scope.judges(rule.text())
+                        .filter(rule -> hunted.scope.judges(Promise.of(rule))
                                 && !runs.tested().containsKey(rule.text()))
                         .toList(),
                 rules.isEmpty()

@@ -75,7 +75,7 @@ public final class ResampledRuns {
     public static Odds of(Judged judged, Finding finding, int reruns) {
         ResampledRuns all = new ResampledRuns(judged, finding, reruns);
         all.search();
-        return new Odds(finding.checker(), all.points(judged.run()));
+        return new Odds(finding.subject(), all.points(judged.run()));
     }
 
     private void search() {

@@ -17,6 +17,7 @@ import dev.anachron.run.bounded.Promises;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.ScriptStep;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.TraceEvent;
 
 import java.util.ArrayList;
@@ -146,9 +147,9 @@ final class Scripting {
                 .noneMatch(operation -> operation.client().isConnection())) {
             return List.of();
         }
-        List<String> promises = Checkers.GENERAL.stream()
-                .map(Checker::name)
-                .filter(original.frame().keys("expect")::contains)
+        List<Promise> promises = Checkers.GENERAL.stream()
+                .map(Checker::promise)
+                .filter(promise -> original.frame().keys("expect").contains(promise.key()))
                 .toList();
         return Promises.verdicts(promises, run).values().stream()
                 .filter(verdict -> verdict.status() == Verdict.Status.INVALID)

@@ -18,6 +18,7 @@ import dev.anachron.report.story.Stories;
 import dev.anachron.run.blame.Counterfactual;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 import java.util.Objects;
@@ -125,7 +126,7 @@ public final class Shrink {
             Predicate<Setup> allowed) {
         Test same = sameFailure(judged, finding);
         return of(
-                first(loaded, judged.variant(), finding.checker()),
+                first(loaded, judged.variant(), finding.subject()),
                 judged.setup(),
                 (setup, seed) -> allowed.test(setup) && same.fails(setup, seed),
                 budget,
@@ -156,7 +157,8 @@ public final class Shrink {
         return draft.rewritten(trying.smallest().yaml());
     }
 
-    private static EditableScenario first(Loaded loaded, Scenario.Variant variant, String promise) {
+    private static EditableScenario first(
+            Loaded loaded, Scenario.Variant variant, Subject promise) {
         String yaml = Objects.requireNonNull(loaded.drawnYamls().get(variant.name()));
         EditableScenario frame = EditableScenario.of(yaml);
         for (String part : DESCRIPTIVE_KEYS) {
@@ -171,15 +173,15 @@ public final class Shrink {
     }
 
     /** The expectation for the promise. One about a number keeps its bound as written. */
-    private static String expectation(Scenario.Variant variant, String promise) {
+    private static String expectation(Scenario.Variant variant, Subject promise) {
         return variant.expectations().stream()
                 .filter(expectation -> expectation.subject().equals(promise)
                         && expectation.demand().aboutNumber())
                 .map(expectation ->
-                        expectation.text().substring(promise.length() + 1).strip())
-                .map(limit -> "{ " + promise + ": \"" + limit + "\" }")
+                        expectation.text().substring(promise.key().length() + 1).strip())
+                .map(limit -> "{ " + promise.key() + ": \"" + limit + "\" }")
                 .findFirst()
-                .orElse("{ " + promise + ": violated }");
+                .orElse("{ " + promise.key() + ": violated }");
     }
 
     /** The story of a violation in a run with few events. Without a conclusion that explains it, the verdict follows. */

@@ -1,7 +1,6 @@
 package dev.anachron.search.shrink;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -22,6 +21,8 @@ import dev.anachron.run.Shell;
 import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +48,7 @@ public record Specimen(Loaded loaded, Judged judged) {
     }
 
     /** Runs a scenario twice: once to get the story of a broken promise, then with that story in it. Adds the faults that it needs. */
-    public static Specimen told(EditableScenario draft, String promise, TraceStores stores)
+    public static Specimen told(EditableScenario draft, Subject promise, TraceStores stores)
             throws InvalidScenarioException {
         Specimen plain = of(draft, stores);
         Finding finding = plain.finding(promise);
@@ -64,7 +65,7 @@ public record Specimen(Loaded loaded, Judged judged) {
                 .without("story")
                 .without("expect")
                 .with("cluster." + ClusterReader.ON_EXCEPTION, "crash")
-                .withText("expect." + NoExceptions.NAME, "holds");
+                .withText("expect." + Promise.NO_EXCEPTIONS.key(), "holds");
         EditableScenario shorter = crashing.without(FinalReadsReader.KEY)
                 .with("duration", (failure.atNanos() / SimTime.MILLI + 1) + "ms");
         for (EditableScenario simpler : List.of(shorter, crashing)) {
@@ -83,9 +84,9 @@ public record Specimen(Loaded loaded, Judged judged) {
         return Optional.empty();
     }
 
-    public Finding finding(String checker) {
+    public Finding finding(Subject checker) {
         return Stream.concat(judged.findings().stream(), Limits.brokenIn(judged).stream())
-                .filter(finding -> finding.checker().equals(checker))
+                .filter(finding -> finding.subject().equals(checker))
                 .findFirst()
                 .orElseThrow();
     }

@@ -70,7 +70,7 @@ public record StoppingRule(double half, String unit) {
 
     /** More seeds do not help a number that is missing or infinite, or that depends on the length of an overloaded run. */
     private boolean isNarrow(Tally tally, Measure measure) {
-        Spread spread = tally.measures().get(measure.name());
+        Spread spread = tally.measures().get(measure.key());
         if (spread == null || spread.endless() > 0 || tally.overloaded() == tally.runs()) {
             return true;
         }
@@ -81,12 +81,11 @@ public record StoppingRule(double half, String unit) {
 
     private boolean isNarrow(Tally tally, Variables variables, boolean onlyPromises) {
         return Stream.of(
-                        tally.cell().expectations().stream()
-                                .map(expected -> expected.written().subject()),
+                        tally.cell().expectations().stream().map(expected -> expected.subject()),
                         tally.violated().keySet().stream(),
                         Stream.of(variables.about()).filter(about -> variables.planned()))
-                .flatMap(names -> names)
-                .filter(name -> !onlyPromises || Quantity.of(name).isChance())
+                .flatMap(subjects -> subjects)
+                .filter(subject -> !onlyPromises || Quantity.of(subject).isChance())
                 .allMatch(promise -> tally.violated(promise).half() <= half / 100);
     }
 }

@@ -5,6 +5,8 @@ import dev.anachron.check.Measurement;
 import dev.anachron.check.Measures;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.measure.OperationLatency;
+import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.RequestAccount;
@@ -23,7 +25,6 @@ import dev.anachron.load.variant.VariantContent;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.FaultComparison;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Subject;
 import dev.anachron.report.measure.OfferedLoad;
 import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.report.vacuity.WithstoodFaults.Seen;
@@ -41,6 +42,7 @@ import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.parallel.Tasks;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Family;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Latencies;
 import dev.anachron.sweep.RunLine.Ending;
@@ -106,11 +108,13 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         this.clients = SelectedMeasure.clientsOf(section.about());
         this.pooling = Pooling.of((whole == null ? this : whole).setups());
         // The columns of these two medians are part of sweep.csv.
-        this.chartMeasures = Stream.concat(
-                        Stream.of(
-                                section.about(), "latency.read.sent.p50", "latency.write.sent.p50"),
-                        section.also().stream())
-                .flatMap(name -> Measures.named(name).stream())
+        this.chartMeasures = Stream.of(
+                        Measures.named(section.about()).stream(),
+                        Stream.of(true, false)
+                                .map(reads -> new OperationLatency(
+                                        reads, OperationLatency.Among.SENT, Percentile.P50)),
+                        section.also().stream().flatMap(name -> Measures.named(name).stream()))
+                .<Measure>flatMap(measures -> measures)
                 .toList();
     }
 
@@ -358,25 +362,23 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                         .noneMatch(
                                 expectation -> expectation.demand() instanceof Expectation.Violated
                                         || Waits.isAboutLongWaits(expectation.subject())
-                                        || expectation.subject().startsWith("availability")
                                         || (expectation.demand().aboutNumber()
                                                 && judged.measure(expectation.subject()) > 0));
     }
 
     private Ran summarise(Judged judged, List<Variant> rivals) {
         SortedMap<String, Measurement> results = new TreeMap<>();
-        judged.measures().forEach(measured -> results.put(measured.measure(), measured.result()));
+        judged.measures()
+                .forEach(measured -> results.put(measured.measure().key(), measured.result()));
         chartMeasures.forEach(measure -> results.computeIfAbsent(
-                measure.name(), name -> measure.measurement(judged.dossier())));
+                measure.key(), name -> measure.measurement(judged.dossier())));
         boolean ofAvailability = OfferedLoad.asksAboutAvailability(judged)
-                || chartMeasures.stream()
-                        .map(Measure::name)
-                        .map(Subject::named)
-                        .anyMatch(Subject::isOfAvailability);
+                || chartMeasures.stream().anyMatch(subject -> subject.isIn(Family.AVAILABILITY));
+
         List<Warning> caveats = Warnings.inSweep(judged);
         if (ofAvailability) {
             Measures.BESIDE_AVAILABILITY.forEach(
-                    measure -> results.put(measure.name(), measure.measurement(judged.dossier())));
+                    measure -> results.put(measure.key(), measure.measurement(judged.dossier())));
         }
         SortedMap<String, Double> measures = new TreeMap<>();
         results.forEach((name, result) -> measures.put(name, result.value()));
@@ -406,7 +408,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 judged.findings().stream()
                         .filter(finding -> finding.verdict().status() == Verdict.Status.VALID
                                 && finding.verdict().tested())
-                        .map(Judged.Finding::checker)
+                        .map(finding -> finding.subject().key())
                         .toList(),
                 latencies,
                 caveats,
@@ -415,7 +417,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                         judged,
                         rows,
                         Stream.concat(
-                                        chartMeasures.stream().map(Measure::name),
+                                        chartMeasures.stream(),
                                         judged.variant().expectations().stream()
                                                 .map(Expectation::subject))
                                 .toList()),
@@ -432,7 +434,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     private static List<String> checkersWith(Judged judged, Verdict.Status status) {
         return judged.findings().stream()
                 .filter(finding -> finding.verdict().status() == status)
-                .map(Judged.Finding::checker)
+                .map(finding -> finding.subject().key())
                 .toList();
     }
 }

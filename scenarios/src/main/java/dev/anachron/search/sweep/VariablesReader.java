@@ -1,6 +1,7 @@
 package dev.anachron.search.sweep;
 
 import dev.anachron.answer.SweepLabels;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.load.Heading;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
@@ -38,11 +39,11 @@ final class VariablesReader {
                 .toList();
         return new Variables(
                 Heading.of(scenario).question(),
-                section.about(),
-                section.also(),
+                SubjectNames.parse(section.about()),
+                section.also().stream().map(SubjectNames::parse).toList(),
                 section.isPresent(),
                 factors,
-                name -> SweepLabels.ofQuantity(name, section.labels()));
+                subject -> SweepLabels.ofQuantity(subject, section.labels()));
     }
 
     /** One varied setting: numeric if its values are distinct amounts of one unit. A range such as {@code 150ms..300ms} counts as its lower end. */

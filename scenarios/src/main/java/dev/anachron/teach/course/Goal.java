@@ -10,6 +10,7 @@ import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Compares;
+import dev.anachron.subject.Subject;
 
 /**
  * An expectation of an exercise, with its result in words.
@@ -25,8 +26,9 @@ public record Goal(boolean met, String result, String meaning) {
     }
 
     private static Goal number(Judged judged, Met met) {
-        String name = met.expectation().subject();
-        Measured measured = judged.measured(name);
+        Subject subject = met.expectation().subject();
+        String name = subject.key();
+        Measured measured = judged.measured(subject);
         if (Double.isNaN(measured.value())) {
             return new Goal(met.met(), "The run has no value for " + name, measured.summary());
         }
@@ -58,13 +60,15 @@ public record Goal(boolean met, String result, String meaning) {
 
     /** An untested promise does not count as kept. */
     private static Goal promise(Judged judged, Met met) {
-        String name = met.expectation().subject();
+        Subject subject = met.expectation().subject();
+        String name = subject.key();
         String promise = "the promise ‘" + name + "’";
-        String meaning = Findings.named(judged, name).map(Finding::promise).orElse("");
+        String meaning =
+                Findings.named(judged, subject).map(Finding::definition).orElse("");
         if (new Vacuity(judged).idle(met)) {
             return new Goal(false, "Nothing in the run tests " + promise, meaning);
         }
-        Status status = judged.verdict(name).status();
+        Status status = judged.verdict(subject).status();
         String result = switch (status) {
             case VALID ->
                 "The run does not violate " + promise + (met.met() ? "" : ", but it must");

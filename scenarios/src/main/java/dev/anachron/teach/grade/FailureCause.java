@@ -3,6 +3,7 @@ package dev.anachron.teach.grade;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Findings;
@@ -12,9 +13,10 @@ import dev.anachron.report.vacuity.Vacuity;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.spi.StepRule;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.CheckedSteps;
 import dev.anachron.trace.RoleSpan;
-import dev.anachron.trace.Storm;
 
 import java.util.Comparator;
 import java.util.List;
@@ -23,17 +25,18 @@ import java.util.stream.Stream;
 
 /** Says why a run earns no points. */
 record FailureCause(Judged judged) {
-    /** The broken promise to report; empty if none. A node's wrong step comes first, then a storm of messages, since these cause the others. */
-    String promise() {
+    /** The broken promise to report; {@link Subject#NONE} if none. A node's wrong step comes first, then a storm of messages, since these cause the others. */
+    Subject promise() {
         return checkedSteps().broken().keySet().stream()
-                .map(StepRule::text)
+                .<Subject>map(Promise::of)
                 .findFirst()
                 .or(() -> judged.expectations().stream()
                         .filter(met -> !met.met() && !met.expectation().demand().aboutNumber())
                         .map(met -> met.expectation().subject())
-                        .filter(name -> judged.verdict(name).status() == Verdict.Status.INVALID)
-                        .min(Comparator.comparing(name -> !name.equals(Storm.PROMISE))))
-                .orElse("");
+                        .filter(promise ->
+                                judged.verdict(promise).status() == Verdict.Status.INVALID)
+                        .min(Comparator.comparing(promise -> !promise.equals(Promise.NO_STORMS))))
+                .orElse(Subject.NONE);
     }
 
     private CheckedSteps checkedSteps() {
@@ -43,10 +46,11 @@ record FailureCause(Judged judged) {
     String text() {
         var step = checkedSteps().broken().entrySet().stream().findFirst();
         if (step.isPresent()) {
-            return promise() + " is violated: " + step.get().getValue().reason() + "\nThe rule: "
-                    + step.get().getKey().sentence();
-        } else if (!promise().isEmpty()) {
-            return promise() + " is violated: " + judged.verdict(promise()).reason();
+            return promise().key() + " is violated: " + step.get().getValue().reason()
+                    + "\nThe rule: " + step.get().getKey().sentence();
+        } else if (!promise().is(Subject.NONE)) {
+            return promise().key() + " is violated: "
+                    + judged.verdict(promise()).reason();
         }
         return Stream.concat(
                         missingElection().stream(),
@@ -59,13 +63,13 @@ record FailureCause(Judged judged) {
     }
 
     private String text(Met met) {
-        String name = met.expectation().subject();
+        Subject subject = met.expectation().subject();
         return met.met()
-                ? "Nothing put " + name + " to the test."
-                        + Findings.named(judged, name)
-                                .map(finding -> " " + finding.promise())
+                ? "Nothing put " + subject.key() + " to the test."
+                        + Findings.named(judged, subject)
+                                .map(finding -> " " + finding.definition())
                                 .orElse("")
-                : (name.equals("converged-after")
+                : (subject.is(Measures.CONVERGED_AFTER)
                                 ? "The cluster did not recover in time after the last fault. "
                                 : "")
                         + "Expected " + met.expectation().text() + ", but it was " + measured(met)

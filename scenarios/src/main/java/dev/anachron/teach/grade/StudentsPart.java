@@ -1,6 +1,7 @@
 package dev.anachron.teach.grade;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.check.Measures;
 import dev.anachron.engine.Run;
 import dev.anachron.fault.process.Upgrade;
 import dev.anachron.history.Operation;
@@ -91,7 +92,7 @@ record StudentsPart(List<String> protocols) {
     }
 
     private static boolean capsAvailability(Expectation expectation) {
-        return expectation.subject().startsWith("availability")
+        return expectation.subject().is(Measures.AVAILABILITY)
                 && expectation.demand() instanceof Expectation.Compares bound
                 && bound.relation() != Expectation.Relation.AT_LEAST
                 && bound.relation() != Expectation.Relation.MORE;

@@ -2,7 +2,6 @@ package dev.anachron.teach.grade;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -15,13 +14,13 @@ import dev.anachron.run.bounded.FailureSignature;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.hunt.FailedRun;
 import dev.anachron.search.hunt.Hunt;
-import dev.anachron.search.hunt.Scope;
 import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.search.shrink.Shrink;
 import dev.anachron.search.shrink.Specimen;
 import dev.anachron.spi.Protocol;
 import dev.anachron.store.TraceStores;
-import dev.anachron.trace.Storm;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,10 +72,10 @@ sealed interface TaskFailure {
     /**
      * A promise was broken, or expectations about numbers were not met.
      *
-     * @param promise empty for none
+     * @param promise {@link Subject#NONE} for none
      * @param events the number of events of the run
      */
-    record Unmet(String cause, String promise, EditableScenario draft, long events)
+    record Unmet(String cause, Subject promise, EditableScenario draft, long events)
             implements TaskFailure {
         /** All smaller scenarios together get about this many events. */
         private static final long SHRINK_EVENTS = 200_000;
@@ -107,11 +106,11 @@ sealed interface TaskFailure {
         public Grade.Hint hint(TraceStores stores) throws InvalidScenarioException {
             Specimen whole = Specimen.of(
                     namedAsHint(
-                            promise.isEmpty()
+                            promise.is(Subject.NONE)
                                     ? draft
-                                    : draft.withText("expect." + promise, "holds")),
+                                    : draft.withText("expect." + promise.key(), "holds")),
                     stores);
-            if (promise.isEmpty()) {
+            if (promise.is(Subject.NONE)) {
                 Stream<String> story = Limits.brokenIn(whole.judged()).stream()
                         .limit(1)
                         .flatMap(limit -> steps(whole, limit));
@@ -150,7 +149,7 @@ sealed interface TaskFailure {
 
         @Override
         public Grade.Hint hint(TraceStores stores) throws InvalidScenarioException {
-            String promise = run.symptom().promise();
+            Subject promise = run.symptom().promise();
             EditableScenario smallest = namedAsHint(
                     hunt.smallest(run, shrinkTries(promise), jobs, (runs, found) -> {}));
             // Blaming faults would take many more runs.
@@ -163,7 +162,7 @@ sealed interface TaskFailure {
             }
             List<String> lines = new ArrayList<>(Stream.concat(
                             example.judged().findings().stream()
-                                    .filter(finding -> finding.checker().equals(promise)),
+                                    .filter(finding -> finding.subject().equals(promise)),
                             Limits.brokenIn(example.judged()).stream())
                     .findFirst()
                     .map(finding -> story(example, finding))
@@ -183,8 +182,8 @@ sealed interface TaskFailure {
     }
 
     /** The number of smaller scenarios to try; fewer for a storm of messages or a stall, whose runs are long. */
-    private static int shrinkTries(String promise) {
-        return List.of(Storm.PROMISE, Scope.LIVENESS).contains(promise) ? SMALLER / 10 : SMALLER;
+    private static int shrinkTries(Subject promise) {
+        return promise.is(Promise.NO_STORMS, Promise.LIVENESS) ? SMALLER / 10 : SMALLER;
     }
 
     private static EditableScenario namedAsHint(EditableScenario draft) {
@@ -192,8 +191,7 @@ sealed interface TaskFailure {
     }
 
     private static String headline(Finding finding) {
-        return PromiseNouns.of(finding.checker()) + " is violated: "
-                + finding.verdict().reason();
+        return finding.subject().noun() + " is violated: " + finding.verdict().reason();
     }
 
     private static List<String> story(Specimen run, Finding finding) {

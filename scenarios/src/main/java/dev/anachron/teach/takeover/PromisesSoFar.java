@@ -7,6 +7,8 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
 import dev.anachron.report.story.Stories;
 import dev.anachron.run.blame.StoryCauses;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.util.Comparator;
 import java.util.List;
@@ -15,18 +17,18 @@ import java.util.stream.Stream;
 /** Selects and orders the verdicts that the page shows while a reader steps through a run that may not have ended yet. */
 public final class PromisesSoFar {
     /** The promises about the end of a run, which a part of a run can neither keep nor break. */
-    private static final List<String> EVENTUAL =
-            List.of("convergence", "termination", "nothing-lost");
+    private static final List<Subject> EVENTUAL =
+            List.of(Promise.CONVERGENCE, Promise.TERMINATION, Promise.NOTHING_LOST);
 
     /** Readers know these best. */
-    private static final List<String> BEST_KNOWN = List.of(
-            "durability",
-            "mutual-exclusion",
-            "linearizable",
-            "serializable",
-            "monotonic-reads",
-            "read-your-writes",
-            "election-safety");
+    private static final List<Subject> BEST_KNOWN = List.of(
+            Promise.DURABILITY,
+            Promise.MUTUAL_EXCLUSION,
+            Promise.LINEARIZABLE,
+            Promise.SERIALIZABLE,
+            Promise.MONOTONIC_READS,
+            Promise.READ_YOUR_WRITES,
+            Promise.ELECTION_SAFETY);
 
     private PromisesSoFar() {}
 
@@ -34,13 +36,13 @@ public final class PromisesSoFar {
     public static List<Finding> of(Judged judged, boolean ended) {
         return Stream.concat(Limits.brokenIn(judged).stream(), judged.findings().stream())
                 .filter(finding -> finding.verdict().tested()
-                        && (ended || !EVENTUAL.contains(finding.checker())))
+                        && (ended || !EVENTUAL.contains(finding.subject())))
                 .filter(finding -> finding.status() != Status.UNKNOWN
                         || !judged.operations().isEmpty())
                 .sorted(Comparator.comparing(
-                                (Finding finding) -> !judged.variant().expects(finding.checker()))
-                        .thenComparingInt(finding -> BEST_KNOWN.contains(finding.checker())
-                                ? BEST_KNOWN.indexOf(finding.checker())
+                                (Finding finding) -> !judged.variant().expects(finding.subject()))
+                        .thenComparingInt(finding -> BEST_KNOWN.contains(finding.subject())
+                                ? BEST_KNOWN.indexOf(finding.subject())
                                 : BEST_KNOWN.size()))
                 .toList();
     }

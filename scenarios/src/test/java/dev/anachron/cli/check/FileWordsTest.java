@@ -6,10 +6,10 @@ import dev.anachron.check.Verdict;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.AskedPromises;
 import dev.anachron.run.HistoryJudgement;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +25,7 @@ class FileWordsTest {
         Path file = Files.writeString(folder.resolve("twice.edn"), call + call);
         ReadHistory read = FileWords.appliedTo(HistoryFile.read(file, HistoryFile.As.IT_SAYS));
 
-        assertThat(HistoryJudgement.of(read, List.of(), null))
+        assertThat(HistoryJudgement.of(read, AskedPromises.ALL, null))
                 .map(Finding::verdict)
                 .filteredOn(verdict -> verdict.status() == Verdict.Status.INVALID)
                 .hasSizeGreaterThan(1)

@@ -2,7 +2,7 @@ package dev.anachron.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.check.words.PromiseNouns;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.cli.Ran;
 import dev.anachron.cli.terminal.Exit;
 import java.io.IOException;
@@ -198,7 +198,7 @@ class PostedHistoriesTest {
     })
     void ellesNamesForLevelsAreAccepted(String name, String ours) throws IOException {
         assertThat(check(STALE_TRANSACTIONS, "--level", name).unwrapped())
-                .contains(": " + PromiseNouns.of(ours) + " ");
+                .contains(": " + SubjectNames.parse(ours).noun() + " ");
     }
 
     @Test

@@ -58,7 +58,7 @@ class CatalogueOutagesTest {
                     Judgement.check(List.of(new Simulated(variant, run))).get(0);
             for (Finding finding : new Stories(judged).unanswered()) {
                 Limit limit = Limits.of(variant.expectations()).stream()
-                        .filter(one -> one.measure().name().equals(finding.checker()))
+                        .filter(one -> one.measure().equals(finding.subject()))
                         .findFirst()
                         .orElseThrow();
                 Blame blame = Objects.requireNonNull(Blaming.of(judged, finding).blame());

@@ -62,7 +62,7 @@ class OutagesTest {
             throws InvalidScenarioException {
         Judged judged = run(SILENT.formatted(settings == null ? "" : settings, fault));
         Finding finding = new Stories(judged).unanswered().get(0);
-        assertThat(finding.promise()).isEqualTo("unavailable-for < 2s");
+        assertThat(finding.definition()).isEqualTo("unavailable-for < 2s");
         String story = new Stories(judged)
                 .steps(finding).stream().map(one -> one.text()).collect(Collectors.joining("\n"));
         assertThat(story).contains(step).contains(cause);
@@ -165,7 +165,7 @@ class OutagesTest {
         Variant variant = scenario.variants().get(1);
         Judged judged = judge(variant, scenario.seed());
         Finding elections = Limits.brokenIn(judged).get(0);
-        assertThat(elections.promise()).isEqualTo("elections <= 1");
+        assertThat(elections.definition()).isEqualTo("elections <= 1");
         assertThat(Objects.requireNonNull(Blaming.of(judged, elections).blame()).enough())
                 .containsExactly(List.of(0));
     }

@@ -17,6 +17,7 @@ import dev.anachron.report.real.Quantity;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Message;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.TraceStore;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,7 @@ class SamplingTest {
         assertThat(numbers.get(Quantity.FAILOVER)).isBetween(900.0, 2000.0);
         assertThat(numbers.get(Quantity.WRITE_PAUSE)).isBetween(4000.0, 4200.0);
         assertThat(sampling.compare(variant.expectations()))
-                .map(one -> one.expectation().subject() + " " + one.met())
+                .map(one -> one.expectation().subject().key() + " " + one.met())
                 .containsExactly("linearizable false", "durability true");
     }
 
@@ -88,7 +89,7 @@ class SamplingTest {
                 "s", variant.setup(), Simulation.run(variant.setup(), 1), Optional.of(List.of()));
 
         assertThat(sampling.seen().verdict("durability").tested()).isFalse();
-        assertThat(sampling.sample(false).verdicts()).doesNotContainKey("durability");
+        assertThat(sampling.sample(false).verdicts()).doesNotContainKey(Promise.DURABILITY);
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.anachron.search.explore.Explored.End;
 import dev.anachron.search.shrink.Specimen;
 import dev.anachron.spi.Settings;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Promise;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -99,7 +100,7 @@ class ExplorerTest {
         Explored explored =
                 explore(yaml(scenario, variant), afterMillis, bounds(timeouts, crashes));
         Counterexample found = Objects.requireNonNull(explored.counterexample());
-        assertThat(found.promise()).isEqualTo(promise);
+        assertThat(found.promise().key()).isEqualTo(promise);
         assertThat(found.steps()).hasSize(steps);
         assertThat(explored.states()).isLessThan(statesAtMost);
     }
@@ -158,7 +159,7 @@ class ExplorerTest {
         assertThat(explore(mixes.get(0).yaml(), 0, bounds(2, 1)).end()).isEqualTo(End.COMPLETE);
         Explored second = explore(mixes.get(1).yaml(), 0, bounds(2, 1));
         assertThat(Objects.requireNonNull(second.counterexample()).promise())
-                .isEqualTo("election-safety");
+                .isEqualTo(Promise.ELECTION_SAFETY);
     }
 
     /** On the way back other nodes have the new version than on the way there. */

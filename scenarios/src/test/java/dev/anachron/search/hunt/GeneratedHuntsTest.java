@@ -29,23 +29,23 @@ class GeneratedHuntsTest {
         EditableScenario draft =
                 EditableScenario.of(ScenarioGenerator.numbered(number).yaml());
         Assumptions.assumeTrue(draft.setup().isPresent());
-        Subject subject = new Subject(draft, Scope.OPEN);
+        HuntedScenario hunted = new HuntedScenario(draft, Scope.OPEN);
         RandomStream random = RandomStream.root(number);
         for (int i = 0; i < 5; i++) {
             Experiment experiment = new FaultSampler(
-                            Configuration.draw(subject, random),
-                            subject.calibration.vocabulary,
+                            Configuration.draw(hunted, random),
+                            hunted.calibration.vocabulary,
                             random)
                     .fresh();
             Setup whole =
-                    Objects.requireNonNull(experiment.draft(subject).content(1).setup());
-            assertThat(new ExperimentReader(subject).setup(experiment)).contains(whole);
+                    Objects.requireNonNull(experiment.draft(hunted).content(1).setup());
+            assertThat(new ExperimentReader(hunted).setup(experiment)).contains(whole);
         }
-        for (FailedRun found : new RoundRunner(subject, Round.of(1, 0, 3, Long.MAX_VALUE))
+        for (FailedRun found : new RoundRunner(hunted, Round.of(1, 0, 3, Long.MAX_VALUE))
                 .run(() -> true, new Hunt.Watcher() {})
                 .failedRuns()) {
             Scenario again = EditableScenario.of(found.yaml()).load().scenario();
-            FailureSignature symptom = new Oracle(subject)
+            FailureSignature symptom = new Oracle(hunted)
                     .judge(again.variants().get(0).setup(), again.seed(), null)
                     .symptom();
             assertThat(symptom).as(found.yaml()).isEqualTo(found.symptom());

@@ -104,7 +104,7 @@ class HiddenMistakesTest {
         EditableScenario draft = EditableScenario.of(found.yaml());
         Judged wrong = judged(draft);
         Finding finding = wrong.findings().stream()
-                .filter(one -> one.checker().equals(rule))
+                .filter(one -> one.subject().key().equals(rule))
                 .findFirst()
                 .orElseThrow();
 
@@ -121,7 +121,7 @@ class HiddenMistakesTest {
     void aHuntGoesOnFromARuleToAPromise() throws Exception {
         List<FailureSignature.Kind> seen = new ArrayList<>();
         Round.Result result = new RoundRunner(
-                        new Subject(scenario("raft", "commit-old-term"), Scope.OPEN),
+                        new HuntedScenario(scenario("raft", "commit-old-term"), Scope.OPEN),
                         Round.of(1, 0, 50, Long.MAX_VALUE))
                 .run(() -> true, new Hunt.Watcher() {
                     @Override
@@ -141,7 +141,7 @@ class HiddenMistakesTest {
     void aRuleThatIsNotDeclaredNeverHolds() throws Exception {
         EditableScenario paxos = scenario("paxos", "");
 
-        assertThat(judged(paxos).findings()).noneMatch(one -> Checkers.isStepRule(one.checker()));
+        assertThat(judged(paxos).findings()).noneMatch(one -> Checkers.isStepRule(one.subject()));
         assertThat(judged(paxos.withText("expect.terms-never-fall", "holds"))
                         .verdict("terms-never-fall")
                         .status())
@@ -212,9 +212,9 @@ class HiddenMistakesTest {
     }
 
     private static Stream<String> configurations(Scope scope) {
-        Subject subject = new Subject(scenario("raft", ""), scope);
+        HuntedScenario hunted = new HuntedScenario(scenario("raft", ""), scope);
         RandomStream random = RandomStream.root(1);
-        return Stream.generate(() -> Configuration.draw(subject, random).draft().yaml())
+        return Stream.generate(() -> Configuration.draw(hunted, random).draft().yaml())
                 .limit(30);
     }
 
@@ -300,7 +300,7 @@ class HiddenMistakesTest {
     @CsvSource({"'', false", "ignore-own-vote, true"})
     void theTimeToRecoverBeginsWhenDelayedMessagesHaveArrived(String bug, boolean stalls) {
         EditableScenario plain = scenario("zab", bug);
-        Oracle oracle = new Oracle(new Subject(plain, Scope.OPEN));
+        Oracle oracle = new Oracle(new HuntedScenario(plain, Scope.OPEN));
         EditableScenario blocked = plain.with(
                 "faults", "[{ at: 0ms, for: 100ms, delay: { from: all, to: all, by: 10s } }]");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.EventClaim;
 import dev.anachron.fault.process.Pause;
@@ -28,6 +29,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Protocol;
 import dev.anachron.store.TraceStores;
+import dev.anachron.subject.Promise;
 import dev.anachron.sweep.Design.Part;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -86,7 +88,7 @@ class HuntTest {
                     .as("the failure is expected, and comes")
                     .isTrue();
             Setup correct = failing.without("cluster.settings.bugs").setup().orElseThrow();
-            assertThat(new Oracle(new Subject(written, Scope.OPEN))
+            assertThat(new Oracle(new HuntedScenario(written, Scope.OPEN))
                             .judge(correct, Long.parseLong(failing.text("seed")), null)
                             .symptom())
                     .as("without the mistake")
@@ -100,7 +102,7 @@ class HuntTest {
         Hunt.Result result = run(scenario(protocol, ""), Scope.OPEN, 60);
         assertThat(result.failedRuns()).isEmpty();
         assertThat(result.statistics().runs()).isEqualTo(60);
-        assertThat(result.statistics().tested()).containsKey(Scope.LIVENESS);
+        assertThat(result.statistics().tested()).containsKey("liveness");
         assertThat(result.statistics().faults()).containsKeys("crash", "partition", "hold");
     }
 
@@ -173,15 +175,15 @@ class HuntTest {
     }
 
     private static Stream<Setup> experiments(EditableScenario scenario) throws Exception {
-        Subject subject = new Subject(scenario, Scope.OPEN);
+        HuntedScenario hunted = new HuntedScenario(scenario, Scope.OPEN);
         RandomStream random = RandomStream.root(1);
         return Stream.generate(() -> new FaultSampler(
-                                Configuration.draw(subject, random),
-                                subject.calibration.vocabulary,
+                                Configuration.draw(hunted, random),
+                                hunted.calibration.vocabulary,
                                 random)
                         .fresh())
                 .limit(60)
-                .map(one -> new ExperimentReader(subject).setup(one).orElseThrow());
+                .map(one -> new ExperimentReader(hunted).setup(one).orElseThrow());
     }
 
     @Test
@@ -227,9 +229,9 @@ class HuntTest {
                 .with(
                         "expect",
                         "{ elections: '>= 1', availability: '>= 90%', lost-writes: '= 0' }");
-        assertThat(new Subject(raft, Scope.OPEN).limits)
+        assertThat(new HuntedScenario(raft, Scope.OPEN).limits)
                 .extracting(Expectation::subject)
-                .containsExactly("lost-writes");
+                .containsExactly(Measures.LOST_WRITES);
         FailedRun found =
                 run(raft, Scope.of(List.of("availability")), 50).failedRuns().get(0);
         assertThat(EditableScenario.of(found.yaml()).text("expect")).contains("< 90%");
@@ -245,15 +247,15 @@ class HuntTest {
 
     @Test
     void aLeaseIsNotBlamedForWrongClocks() {
-        Subject subject = new Subject(scenario("raft", "reads: lease"), Scope.OPEN);
-        Setup drifting = subject.draft
+        HuntedScenario hunted = new HuntedScenario(scenario("raft", "reads: lease"), Scope.OPEN);
+        Setup drifting = hunted.draft
                 .with("faults", "[{ at: 0ms, clock: { on: n1, drift: 50% } }]")
                 .setup()
                 .orElseThrow();
-        assertThat(subject.requiredPromises.promises(subject.calm)).contains("linearizable");
-        assertThat(subject.requiredPromises.promises(drifting))
-                .contains("election-safety")
-                .doesNotContain("linearizable");
+        assertThat(hunted.requiredPromises.promises(hunted.calm)).contains(Promise.LINEARIZABLE);
+        assertThat(hunted.requiredPromises.promises(drifting))
+                .contains(Promise.ELECTION_SAFETY)
+                .doesNotContain(Promise.LINEARIZABLE);
     }
 
     @Test
@@ -303,7 +305,7 @@ class HuntTest {
     void aNodeThatDoesNotCatchUpIsAFinding(boolean deaf) throws Exception {
         EditableScenario written = EditableScenario.of(
                 scenario("deaf", "").yaml(), Catalogues.with(deafAfterRestart(deaf)));
-        Hunt hunt = new Hunt(written, Scope.of(List.of(Scope.LIVENESS)));
+        Hunt hunt = new Hunt(written, Scope.of(List.of("liveness")));
         List<FailedRun> found = run(hunt, 60, Part.WHOLE, new ThisMachine(), 2).failedRuns();
         assertThat(found).hasSize(deaf ? 1 : 0);
         for (FailedRun lag : found) {
@@ -320,12 +322,12 @@ class HuntTest {
 
     @Test
     void aClusterWithoutAMajorityHasNotStalled() {
-        Subject subject = new Subject(scenario("raft", ""), Scope.OPEN);
-        EditableScenario crashed = subject.draft
+        HuntedScenario hunted = new HuntedScenario(scenario("raft", ""), Scope.OPEN);
+        EditableScenario crashed = hunted.draft
                 .with("duration", "30s")
                 .with("cluster.nodes", "3")
                 .with("faults", "[{ at: 1s, crash: n1 }, { at: 1s, crash: n2 }]");
-        assertThat(new Oracle(subject)
+        assertThat(new Oracle(hunted)
                         .judge(crashed.setup().orElseThrow(), 1, null)
                         .symptom())
                 .isNull();

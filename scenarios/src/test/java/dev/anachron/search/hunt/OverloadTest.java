@@ -26,7 +26,7 @@ class OverloadTest {
                 clients: [{ name: u, count: 3, workload: register, rate: 40/s, retry: 240ms, timeout: 1200ms }]
                 faults: [{ at: 1s, for: 5s, partition: [[n1], [n2], [n3]] }, { at: 20s, for: 10ms, pause: n1 }]
                 """.formatted(cluster));
-        return new Oracle(new Subject(scenario, Scope.OPEN))
+        return new Oracle(new HuntedScenario(scenario, Scope.OPEN))
                 .judge(scenario.setup().orElseThrow(), 1, null);
     }
 
@@ -47,7 +47,7 @@ class OverloadTest {
         EditableScenario scenario = EditableScenario.of(
                 Files.readString(Path.of("src/test/resources/dev/anachron/search/backlog.yaml")));
 
-        RunResult result = new Oracle(new Subject(scenario, Scope.OPEN))
+        RunResult result = new Oracle(new HuntedScenario(scenario, Scope.OPEN))
                 .judge(scenario.setup().orElseThrow(), scenario.seed(), null);
 
         assertThat(Objects.requireNonNull(result.assessment()).run().history().operations())

@@ -13,20 +13,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hunt gives a correct cluster the time to serve over a slow link, once near nodes have failed. */
 class SlowLinkTest {
-    private static Subject subject(String cluster, String latency) {
+    private static HuntedScenario hunted(String cluster, String latency) {
         String yaml = """
                 duration: 60s
                 cluster: { nodes: 3, %s }
                 clients: [{ name: c, count: 2, workload: register, rate: 1/s }]
                 network: { links: { n1-n3: %s } }
                 """.formatted(cluster, latency);
-        return new Subject(EditableScenario.of(yaml), Scope.of(List.of(Scope.LIVENESS)));
+        return new HuntedScenario(EditableScenario.of(yaml), Scope.of(List.of("liveness")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos", "zab", "quorum"})
     void theTwoFarNodesServeAlone(String protocol) {
-        Setup setup = subject("protocol: " + protocol, "600ms")
+        Setup setup = hunted("protocol: " + protocol, "600ms")
                 .draft
                 .with("faults", "[{ at: 0s, crash: n2 }]")
                 .setup()
@@ -40,11 +40,11 @@ class SlowLinkTest {
     @Test
     void onlyDefaultsThatAreTooShortChange() {
         String path = "cluster.settings.election-timeout";
-        Subject slow = subject("protocol: raft", "400ms");
+        HuntedScenario slow = hunted("protocol: raft", "400ms");
         assertThat(slow.draft.text(path)).isEqualTo("1200ms..2400ms");
         assertThat(slow.withoutFaults.text(path)).isEmpty();
-        assertThat(subject("protocol: raft", "4ms").draft.yaml()).doesNotContain("timeout");
+        assertThat(hunted("protocol: raft", "4ms").draft.yaml()).doesNotContain("timeout");
         String written = "protocol: raft, settings: { election-timeout: 100ms..200ms }";
-        assertThat(subject(written, "400ms").draft.text(path)).isEqualTo("100ms..200ms");
+        assertThat(hunted(written, "400ms").draft.text(path)).isEqualTo("100ms..200ms");
     }
 }

@@ -6,6 +6,7 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.nemesis.RandomFaultKind;
+import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ class SystemHuntTest {
     })
     void aNamedFaultStrikesUnlessItIsRefused(
             String system, String level, RandomFaultKind kind, boolean strikes) {
-        Subject subject = new Subject(
+        HuntedScenario hunted = new HuntedScenario(
                 EditableScenario.of("""
                         name: t
                         duration: 1s
@@ -41,16 +42,16 @@ class SystemHuntTest {
                         Map.of(),
                         false));
         RandomStream random = RandomStream.root(1);
-        Vocabulary vocabulary = new Vocabulary(subject.calibration.vocabulary);
+        Vocabulary vocabulary = new Vocabulary(hunted.calibration.vocabulary);
         List<RandomFault> tried = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             Experiment drawn = new FaultSampler(
-                            Configuration.draw(subject, random), vocabulary, random)
+                            Configuration.draw(hunted, random), vocabulary, random)
                     .fresh();
-            assertThat(new ExperimentReader(subject).setup(drawn).isPresent())
-                    .isEqualTo(drawn.draft(subject).setup().isPresent());
-            assertThat(drawn.accepted(subject).draft(subject).setup()).isPresent();
-            tried.addAll(drawn.accepted(subject).faults());
+            assertThat(new ExperimentReader(hunted).setup(drawn).isPresent())
+                    .isEqualTo(drawn.draft(hunted).setup().isPresent());
+            assertThat(drawn.accepted(hunted).draft(hunted).setup()).isPresent();
+            tried.addAll(drawn.accepted(hunted).faults());
         }
         assertThat(tried).anyMatch(fault -> fault.kind() == RandomFaultKind.PARTITION);
         assertThat(tried.stream().anyMatch(fault -> fault.kind() == kind)).isEqualTo(strikes);
@@ -65,12 +66,12 @@ class SystemHuntTest {
                 clients: [{ name: c1, workload: register, rate: 5/s }]
                 faults: [{ at: 500ms, for: 100ms, crash: n1 }]
                 """);
-        Subject subject = new Subject(
+        HuntedScenario hunted = new HuntedScenario(
                 redis,
                 new Scope(List.of(), List.of(), List.of("durability"), List.of(), Map.of(), false));
-        assertThat(Configuration.draw(subject, RandomStream.root(1)).kinds())
+        assertThat(Configuration.draw(hunted, RandomStream.root(1)).kinds())
                 .contains(RandomFaultKind.CRASH);
-        assertThat(subject.requiredPromises.promises(redis.setup().orElseThrow()))
-                .contains("durability");
+        assertThat(hunted.requiredPromises.promises(redis.setup().orElseThrow()))
+                .contains(Promise.DURABILITY);
     }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hunt finds the mistakes that its own clients would hide. */
 class WrittenClientsTest {
-    private static final Scope LIVENESS = Scope.of(List.of(Scope.LIVENESS));
+    private static final Scope LIVENESS = Scope.of(List.of("liveness"));
 
     private record Store(Function<NodeContext, Node> nodes) implements Protocol {
         @Override
@@ -152,7 +152,7 @@ class WrittenClientsTest {
                 _ -> secondCopy(),
                 "duration: 5s\nclients: [{ name: c, workload: register, retry: 50ms }]");
 
-        assertThat(hunt(retrying, LIVENESS, 1).statistics().tested()).containsKey(Scope.LIVENESS);
+        assertThat(hunt(retrying, LIVENESS, 1).statistics().tested()).containsKey("liveness");
     }
 
     @Test
@@ -162,7 +162,7 @@ class WrittenClientsTest {
         Scope crashes = new Scope(
                 List.of(RandomFaultKind.CRASH),
                 List.of(),
-                List.of(Scope.LIVENESS),
+                List.of("liveness"),
                 List.of(),
                 Map.of(),
                 false);
@@ -220,7 +220,7 @@ class WrittenClientsTest {
                 faults: [{ at: 2s, for: 1s, partition: [[c], [n1, n2, n3]] }]
                 """);
 
-        assertThat(new Oracle(new Subject(scenario, Scope.OPEN))
+        assertThat(new Oracle(new HuntedScenario(scenario, Scope.OPEN))
                         .symptom(scenario.setup().orElseThrow(), 1))
                 .isNull();
     }

@@ -9,6 +9,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Setup;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.FaultType;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,7 +101,7 @@ class ShortScriptTest {
                 expect: { read-your-writes: violated }
                 """);
         Run run = Simulation.run(draft.setup().orElseThrow(), 1);
-        List<Operation> proof = Judgement.verdict("read-your-writes", run).evidence().stream()
+        List<Operation> proof = Judgement.verdict(Promise.READ_YOUR_WRITES, run).evidence().stream()
                 .map(evidence -> run.history().operation(evidence.operation()))
                 .toList();
         assertThat(proof.stream().map(Operation::client).distinct()).hasSizeGreaterThan(1);

@@ -22,6 +22,7 @@ import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.shrink.Shrink.Budget;
 import dev.anachron.search.shrink.Shrink.Shrunk;
+import dev.anachron.subject.Subject;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -259,7 +260,7 @@ class ShrinkTest {
     }
 
     private static void assertSameBreach(Broken broken, Judged small) {
-        String promise = broken.finding().checker();
+        Subject promise = broken.finding().subject();
         FailureSignature symptom = FailureSignature.of(
                 promise, broken.finding().verdict(), broken.judged().run());
         assertThat(small.verdict(promise).status()).isEqualTo(Verdict.Status.INVALID);

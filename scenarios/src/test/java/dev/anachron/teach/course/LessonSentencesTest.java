@@ -21,7 +21,6 @@ import dev.anachron.report.content.Report;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Reports;
 import dev.anachron.run.Simulated;
-import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Sentence;
@@ -136,7 +135,8 @@ class LessonSentencesTest {
     /** Judges only what the expectations and the answer name, which is much faster. */
     private static Judged run(Scenario scenario, Variant variant) {
         List<String> names = Stream.concat(
-                        variant.expectations().stream().map(Expectation::subject),
+                        variant.expectations().stream()
+                                .map(expectation -> expectation.subject().key()),
                         scenario.told().answer().stream()
                                 .flatMap(sentence -> sentence.parts().stream())
                                 .map(part ->
@@ -148,10 +148,10 @@ class LessonSentencesTest {
         }
         return new Judgement(
                         _ -> Checkers.GENERAL.stream()
-                                .filter(one -> names.contains(one.name()))
+                                .filter(one -> names.contains(one.promise().key()))
                                 .toList(),
                         Measures.ALL.stream()
-                                .filter(one -> names.contains(one.name()))
+                                .filter(one -> names.contains(one.key()))
                                 .toList())
                 .judge(run);
     }

@@ -10,6 +10,7 @@ import dev.anachron.check.order.inference.Views;
 import dev.anachron.check.order.verdict.ConstrainingReads;
 import dev.anachron.check.order.verdict.Testable;
 import dev.anachron.check.order.verdict.Witness;
+import dev.anachron.subject.Promise;
 
 /**
  * Causal memory (Ahamad, Neiger, Burns, Kohli and Hutto, "Causal memory: definitions,
@@ -21,7 +22,7 @@ import dev.anachron.check.order.verdict.Witness;
 public final class Causal extends OrderChecker {
     public Causal() {
         super(
-                "causal",
+                Promise.CAUSAL,
                 Asked.ANY,
                 "Every client sees causes before their effects, in some order of all changes.");
     }

@@ -15,6 +15,7 @@ import dev.anachron.check.order.verdict.Testable;
 import dev.anachron.check.order.verdict.Witness;
 import dev.anachron.check.session.MonotonicWrites;
 import dev.anachron.check.session.WritesFollowReads;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class CausalConvergence extends OrderChecker {
     public CausalConvergence() {
         super(
-                "causal-convergence",
+                Promise.CAUSAL_CONVERGENCE,
                 Asked.ANY,
                 "Every client sees causes before their effects, and all agree on one order of changes.");
     }
@@ -76,7 +77,7 @@ public final class CausalConvergence extends OrderChecker {
         for (OrderChecker weaker : List.of(new MonotonicWrites(), new WritesFollowReads())) {
             Verdict verdict = weaker.decide(dependencies);
             if (verdict.status() == Status.INVALID) {
-                return LevelMap.includesBroken(weaker.name(), verdict);
+                return LevelMap.includesBroken(weaker.promise(), verdict);
             }
         }
         return null;

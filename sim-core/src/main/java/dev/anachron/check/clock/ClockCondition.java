@@ -3,6 +3,7 @@ package dev.anachron.check.clock;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,9 @@ public final class ClockCondition extends TraceChecker {
             Verdict.untested("Nothing to judge: no node gives its events a logical time.");
 
     public ClockCondition() {
-        super("clock-condition", "If one event happened before another, its logical time is less.");
+        super(
+                Promise.CLOCK_CONDITION,
+                "If one event happened before another, its logical time is less.");
     }
 
     @Override

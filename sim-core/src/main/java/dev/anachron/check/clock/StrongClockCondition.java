@@ -3,6 +3,7 @@ package dev.anachron.check.clock;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class StrongClockCondition extends TraceChecker {
     public StrongClockCondition() {
         super(
-                "strong-clock-condition",
+                Promise.STRONG_CLOCK_CONDITION,
                 "One event's logical time is less than another's just when it happened before it.");
     }
 

@@ -11,6 +11,7 @@ import dev.anachron.check.Violation;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ public final class Convergence extends AbstractChecker {
 
     public Convergence() {
         super(
-                "convergence",
+                Promise.CONVERGENCE,
                 "A second after the last change of an object and the last fault, all who read it agree.");
     }
 

@@ -13,6 +13,7 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Znodes;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -32,7 +33,7 @@ public final class SessionLifetime extends TraceChecker {
 
     public SessionLifetime() {
         super(
-                "session-lifetime",
+                Promise.SESSION_LIFETIME,
                 "A coordination service ends a session only after its leader has heard nothing of the client for the"
                         + " whole timeout.");
     }

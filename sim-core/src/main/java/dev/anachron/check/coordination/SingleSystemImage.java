@@ -12,6 +12,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Store;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class SingleSystemImage extends TraceChecker {
 
     public SingleSystemImage() {
         super(
-                "single-system-image",
+                Promise.SINGLE_SYSTEM_IMAGE,
                 "A client of a coordination service sees its tree as the log made it, and never an older state than"
                         + " before, whichever server answers.");
     }

@@ -9,6 +9,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,10 +17,9 @@ import java.util.Map;
 
 /** No id is given twice, as in Jepsen's checker {@code unique-ids}. */
 public final class UniqueIds extends AbstractChecker {
-    public static final String NAME = "unique-ids";
 
     public UniqueIds() {
-        super(NAME, "No two operations get the same id.");
+        super(Promise.UNIQUE_IDS, "No two operations get the same id.");
     }
 
     @Override

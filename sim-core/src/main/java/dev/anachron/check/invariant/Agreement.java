@@ -7,6 +7,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.cluster.Watch;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class Agreement extends Invariant {
 
     public Agreement() {
         super(
-                "agreement",
+                Promise.AGREEMENT,
                 "No two nodes decide differently: one value is chosen for an instance.",
                 List.of(Fact.Chosen.class),
                 NO_DECISION);

@@ -2,6 +2,7 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.check.Violation;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.BrokenRule;
 import dev.anachron.trace.FactContradictions;
 
@@ -11,7 +12,7 @@ import java.util.List;
 public final class ConsistentFacts extends Invariant {
     public ConsistentFacts() {
         super(
-                FactContradictions.PROMISE,
+                Promise.CONSISTENT_FACTS,
                 "The facts that a node notes about its log do not contradict each other.",
                 FactContradictions.FACTS,
                 "no node noted an entry of its log");

@@ -16,6 +16,7 @@ import dev.anachron.check.observed.UnprovenLosses;
 import dev.anachron.check.order.version.WriteOrder;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.Timestamps;
 
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public final class Durability extends TraceChecker {
     private static final int EXAMPLES = 3;
 
     public Durability() {
-        super("durability", "No write that was acknowledged is lost.");
+        super(Promise.DURABILITY, "No write that was acknowledged is lost.");
     }
 
     /** A transaction may concern several shards. */

@@ -4,6 +4,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ElectionSafety extends Invariant {
     public ElectionSafety() {
         super(
-                "election-safety",
+                Promise.ELECTION_SAFETY,
                 "At most one node becomes leader in a term.",
                 List.of(Fact.Role.class),
                 "no node became leader");

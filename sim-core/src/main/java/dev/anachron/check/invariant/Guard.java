@@ -7,6 +7,8 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.invariant.Invariant.Watch;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.BrokenRule;
 import dev.anachron.trace.ByFact;
 import dev.anachron.trace.FactContradictions;
@@ -34,14 +36,14 @@ public final class Guard {
             new LogMatching(),
             new StateMachineSafety());
 
-    /** The names of the properties. */
-    public static final List<String> PROMISES = Lists.map(INVARIANTS, invariant -> invariant.name);
+    public static final List<Promise> PROMISES =
+            Lists.map(INVARIANTS, invariant -> invariant.promise);
 
     private final List<Property> properties;
     private final LogStates states;
 
     /** A property that was broken, with the verdict. */
-    public record Breach(String promise, Verdict verdict) {}
+    public record Breach(Promise promise, Verdict verdict) {}
 
     /** By kind of fact, the properties that watch it. Transient fields are ignored when an exhaustive search compares two states. */
     private final transient ByFact<Property[]> watching = new ByFact<>();
@@ -56,9 +58,9 @@ public final class Guard {
     }
 
     /** A guard of those properties that are among these promises. */
-    public Guard(Collection<String> promises) {
+    public Guard(Collection<? extends Subject> promises) {
         this(
-                Lists.filter(INVARIANTS, invariant -> promises.contains(invariant.name)),
+                Lists.filter(INVARIANTS, invariant -> promises.contains(invariant.promise)),
                 new LogStates(true));
     }
 
@@ -107,10 +109,10 @@ public final class Guard {
         boolean isSameFact = contradiction != null
                 && Lists.map(verdict.evidence(), Evidence::noted).equals(contradiction.facts());
         if (contradiction == null || !(isSameFact || property.invariant.readsLogs())) {
-            return new Breach(property.invariant.name, verdict);
+            return new Breach(property.invariant.promise, verdict);
         }
         property.broken = isSameFact ? verdict : StepRuleChecker.undecided(contradiction);
-        return new Breach(FactContradictions.PROMISE, StepRuleChecker.verdict(contradiction));
+        return new Breach(Promise.CONSISTENT_FACTS, StepRuleChecker.verdict(contradiction));
     }
 
     private Property[] watchers(Fact fact) {
@@ -120,20 +122,20 @@ public final class Guard {
     }
 
     /** Whether the guard has seen a fact that could have broken this property. */
-    public boolean hasTested(String promise) {
+    public boolean hasTested(Subject promise) {
         return properties.stream()
-                .anyMatch(
-                        property -> property.facts > 0 && property.invariant.name.equals(promise));
+                .anyMatch(property -> property.facts > 0 && property.invariant.promise == promise);
     }
 
     boolean areAllBroken() {
         return properties.stream().allMatch(property -> property.broken != null);
     }
 
-    /** The verdicts so far, by the names of the properties. */
-    Map<String, Verdict> verdicts() {
-        Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        properties.forEach(property -> verdicts.put(property.invariant.name, property.verdict()));
+    /** The verdicts so far. */
+    Map<Promise, Verdict> verdicts() {
+        Map<Promise, Verdict> verdicts = new LinkedHashMap<>();
+        properties.forEach(
+                property -> verdicts.put(property.invariant.promise, property.verdict()));
         return verdicts;
     }
 

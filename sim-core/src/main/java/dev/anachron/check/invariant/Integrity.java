@@ -6,6 +6,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import java.util.SortedMap;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Integrity extends Invariant {
     public Integrity() {
         super(
-                "integrity",
+                Promise.INTEGRITY,
                 "A node decides once: it never changes its decision, not even by a crash.",
                 List.of(Fact.Chosen.class),
                 Agreement.NO_DECISION);

@@ -4,6 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Invariant {
 
-    final String name;
-    final String promise;
+    final Promise promise;
+    final String definition;
 
     /** The kinds of facts that the property needs. A search does not compare this constant. */
     final transient List<Class<? extends Fact>> watched;
@@ -25,9 +26,12 @@ public abstract class Invariant {
     final transient String nothingToSee;
 
     Invariant(
-            String name, String promise, List<Class<? extends Fact>> watched, String nothingToSee) {
-        this.name = name;
+            Promise promise,
+            String definition,
+            List<Class<? extends Fact>> watched,
+            String nothingToSee) {
         this.promise = promise;
+        this.definition = definition;
         this.watched = watched;
         this.nothingToSee = nothingToSee;
     }

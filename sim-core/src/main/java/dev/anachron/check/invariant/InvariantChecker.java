@@ -4,6 +4,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.LogStates;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -21,26 +22,26 @@ import java.util.Objects;
  */
 public final class InvariantChecker extends TraceChecker {
 
-    private static final Question<Map<String, Verdict>> VERDICTS =
+    private static final Question<Map<Promise, Verdict>> VERDICTS =
             part -> verdicts(Guard.INVARIANTS, part);
 
     private final Invariant invariant;
 
     public InvariantChecker(Invariant invariant) {
-        super(invariant.name, invariant.promise);
+        super(invariant.promise, invariant.definition);
         this.invariant = invariant;
     }
 
     @Override
     public Verdict check(Dossier part) {
         Verdict verdict =
-                part.trace().events().inMemory() ? part.answer(VERDICTS).get(name()) : null;
+                part.trace().events().inMemory() ? part.answer(VERDICTS).get(promise()) : null;
         return verdict == null
-                ? Objects.requireNonNull(verdicts(List.of(invariant), part).get(name()))
+                ? Objects.requireNonNull(verdicts(List.of(invariant), part).get(promise()))
                 : verdict;
     }
 
-    private static Map<String, Verdict> verdicts(List<Invariant> invariants, Dossier part) {
+    private static Map<Promise, Verdict> verdicts(List<Invariant> invariants, Dossier part) {
         if (part.trace().shards().divided()) {
             throw new IllegalArgumentException("several shards have no log in common");
         }

@@ -4,6 +4,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderAppendOnly extends Invariant {
     public LeaderAppendOnly() {
         super(
-                "leader-append-only",
+                Promise.LEADER_APPEND_ONLY,
                 "A leader only appends to its log: it never removes or overwrites an entry.",
                 List.of(Fact.Append.class, Fact.Truncate.class),
                 "no node noted a change of its log");

@@ -7,6 +7,7 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.ByPosition;
 import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -46,7 +47,7 @@ public final class LeaderCompleteness extends Invariant {
 
     public LeaderCompleteness() {
         super(
-                "leader-completeness",
+                Promise.LEADER_COMPLETENESS,
                 "An entry committed in one term is in the log of every leader of a later term.",
                 List.of(Fact.Role.class, Fact.Commit.class),
                 "no node noted a commitment");

@@ -8,6 +8,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.order.version.ByVersion;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class LogMatching extends Invariant {
 
     public LogMatching() {
         super(
-                "log-matching",
+                Promise.LOG_MATCHING,
                 "Logs that share an entry of the same index and term are the same up to that entry.",
                 List.of(Fact.Append.class),
                 "no node noted an entry of its log");

@@ -4,6 +4,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.NodeException;
 
 import java.util.List;
@@ -11,10 +12,8 @@ import java.util.List;
 /** No node throws an exception or fails an assertion. */
 public final class NoExceptions extends TraceChecker {
 
-    public static final String NAME = "no-exceptions";
-
     public NoExceptions() {
-        super(NAME, "No node throws an exception or fails an assertion.");
+        super(Promise.NO_EXCEPTIONS, "No node throws an exception or fails an assertion.");
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.ByPosition;
 import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class StateMachineSafety extends Invariant {
     public StateMachineSafety() {
         super(
-                "state-machine-safety",
+                Promise.STATE_MACHINE_SAFETY,
                 "No two nodes apply different entries at the same index, and each applies them in"
                         + " order.",
                 List.of(Fact.Apply.class, Fact.Snapshot.class),

@@ -7,6 +7,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.spi.StepRule;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.BrokenRule;
 import dev.anachron.trace.CheckedSteps;
 
@@ -17,7 +18,7 @@ public final class StepRuleChecker extends TraceChecker {
     private final StepRule rule;
 
     public StepRuleChecker(StepRule rule) {
-        super(rule.text(), rule.sentence());
+        super(Promise.of(rule), rule.sentence());
         this.rule = rule;
     }
 

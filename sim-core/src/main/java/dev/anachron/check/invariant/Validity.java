@@ -7,6 +7,7 @@ import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Invoked;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -21,7 +22,7 @@ import java.util.Set;
  */
 public final class Validity extends TraceChecker {
     public Validity() {
-        super("validity", "Only what a client has asked for is decided.");
+        super(Promise.VALIDITY, "Only what a client has asked for is decided.");
     }
 
     @Override

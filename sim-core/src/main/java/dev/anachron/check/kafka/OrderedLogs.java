@@ -8,14 +8,14 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 
 /** The promise of Maelstrom's workload {@code kafka}; {@link LogAnomalies} has its rules. */
 public final class OrderedLogs extends AbstractChecker {
-    public static final String NAME = "ordered-logs";
 
     public OrderedLogs() {
         super(
-                NAME,
+                Promise.ORDERED_LOGS,
                 "Each message of a log has one offset, polls return the messages in this order without a gap, and none is lost:"
                         + " the final polls of some node return each message that was acknowledged or polled.");
     }

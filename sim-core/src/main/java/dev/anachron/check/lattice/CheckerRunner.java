@@ -1,8 +1,5 @@
 package dev.anachron.check.lattice;
 
-import static dev.anachron.check.lattice.Lattice.LINEARIZABLE;
-import static dev.anachron.check.lattice.Lattice.SEQUENTIAL;
-
 import dev.anachron.base.Lists;
 import dev.anachron.base.Version;
 import dev.anachron.check.Checker;
@@ -16,6 +13,9 @@ import dev.anachron.check.sequential.Sequential;
 import dev.anachron.check.session.Occasions;
 import dev.anachron.check.session.TestedGuarantees;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
+
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -33,12 +33,12 @@ public final class CheckerRunner {
      * The models that only the answer to a read can break. The others also restrict the order of
      * changes, which need not show in any answer.
      */
-    private static final List<String> READ_ONLY_MODELS =
-            List.of("causal", "pram", "monotonic-reads", "read-your-writes");
+    private static final List<Promise> READ_ONLY_MODELS = List.of(
+            Promise.CAUSAL, Promise.PRAM, Promise.MONOTONIC_READS, Promise.READ_YOUR_WRITES);
 
     /** The checkers that run first: they take little time, and their violation decides the models that take long. */
-    private static final List<String> RUN_FIRST =
-            List.of(LINEARIZABLE, "read-your-writes", "monotonic-reads");
+    private static final List<Promise> RUN_FIRST =
+            List.of(Promise.LINEARIZABLE, Promise.READ_YOUR_WRITES, Promise.MONOTONIC_READS);
 
     private static final long LONG_RUN_COST = 5_000_000;
 
@@ -62,20 +62,20 @@ public final class CheckerRunner {
     }
 
     private final Dossier run;
-    private final Collection<String> asked;
+    private final Collection<? extends Subject> asked;
     private final Purpose purpose;
 
     /** Whether the searches for an order would take long. Their cost is clients times operations. */
     private final boolean isLong;
 
-    private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
+    private final Map<Promise, Verdict> verdicts = new LinkedHashMap<>();
 
     /** The models that are known to hold, each with the reason. */
-    private final Map<String, String> implied = new LinkedHashMap<>();
+    private final Map<Promise, String> implied = new LinkedHashMap<>();
 
     private boolean inStoreOrder;
 
-    private CheckerRunner(Dossier run, Collection<String> asked, Purpose purpose) {
+    private CheckerRunner(Dossier run, Collection<? extends Subject> asked, Purpose purpose) {
         this.run = run;
         this.asked = asked;
         this.purpose = purpose;
@@ -83,8 +83,8 @@ public final class CheckerRunner {
     }
 
     /** The verdicts of the checkers, in the same order. All of them are asked for. */
-    public static Map<String, Verdict> judge(List<Checker> checkers, Dossier run) {
-        return withReasons(checkers, run, Lists.map(checkers, Checker::name));
+    public static Map<Promise, Verdict> judge(List<Checker> checkers, Dossier run) {
+        return withReasons(checkers, run, Lists.map(checkers, Checker::promise));
     }
 
     /**
@@ -92,46 +92,46 @@ public final class CheckerRunner {
      *
      * @param asked the promises that deserve a long search
      */
-    public static Map<String, Verdict> withReasons(
-            List<Checker> checkers, Dossier run, Collection<String> asked) {
+    public static Map<Promise, Verdict> withReasons(
+            List<Checker> checkers, Dossier run, Collection<? extends Subject> asked) {
         return new CheckerRunner(run, asked, Purpose.READING).judgeAll(checkers);
     }
 
     /** Finds the same verdicts for statistics, which need only the reasons of the promises that are asked for. */
-    public static Map<String, Verdict> judge(
-            List<Checker> checkers, Dossier run, Collection<String> asked) {
+    public static Map<Promise, Verdict> judge(
+            List<Checker> checkers, Dossier run, Collection<? extends Subject> asked) {
         return new CheckerRunner(run, asked, Purpose.COUNTING).judgeAll(checkers);
     }
 
     /** Finds the same verdicts for a hunt, which needs the proofs of violations, but no reason why a promise holds. */
-    public static Map<String, Verdict> forHunt(List<Checker> checkers, Dossier run) {
+    public static Map<Promise, Verdict> forHunt(List<Checker> checkers, Dossier run) {
         return new CheckerRunner(run, List.of(), Purpose.HUNTING).judgeAll(checkers);
     }
 
-    private Map<String, Verdict> judgeAll(List<Checker> checkers) {
-        checkers.forEach(checker -> verdicts.put(checker.name(), Verdict.unknown("")));
+    private Map<Promise, Verdict> judgeAll(List<Checker> checkers) {
+        checkers.forEach(checker -> verdicts.put(checker.promise(), Verdict.unknown("")));
         List<Checker> ranked = checkers.stream()
-                .sorted(Comparator.comparingInt(checker -> rank(checker.name())))
+                .sorted(Comparator.comparingInt(checker -> rank(checker.promise())))
                 .toList();
         for (Checker checker : ranked) {
-            String name = checker.name();
-            String reason = implied.get(name);
-            verdicts.put(name, reason == null ? search(checker) : confirm(checker, reason));
-            if (reason == null && Lattice.has(name) && holds(name, verdicts)) {
-                imply(impliedBy(name, run), name);
-            } else if (name.equals(LINEARIZABLE)
-                    && verdicts.containsKey(SEQUENTIAL)
+            Promise model = checker.promise();
+            String reason = implied.get(model);
+            verdicts.put(model, reason == null ? search(checker) : confirm(checker, reason));
+            if (reason == null && Lattice.has(model) && holds(model, verdicts)) {
+                imply(impliedBy(model, run), model);
+            } else if (model.equals(Promise.LINEARIZABLE)
+                    && verdicts.containsKey(Promise.SEQUENTIAL)
                     && TestedGuarantees.readKnownObject(run.history())
                     && SeenInOrder.by(run)) {
                 inStoreOrder = true;
-                implied.put(SEQUENTIAL, "All operations fit the store's order.");
-                imply(Lattice.implied(SEQUENTIAL), SEQUENTIAL);
+                implied.put(Promise.SEQUENTIAL, "All operations fit the store's order.");
+                imply(Lattice.implied(Promise.SEQUENTIAL), Promise.SEQUENTIAL);
             }
         }
-        Map<String, Verdict> closed = closed(verdicts);
-        if (LevelMap.hasStatus(verdicts, LINEARIZABLE, Status.UNKNOWN)
+        Map<Promise, Verdict> closed = closed(verdicts);
+        if (LevelMap.hasStatus(verdicts, Promise.LINEARIZABLE, Status.UNKNOWN)
                 && !answersViolate(checkers)) {
-            closed.put(LINEARIZABLE, verdicts.get(LINEARIZABLE));
+            closed.put(Promise.LINEARIZABLE, verdicts.get(Promise.LINEARIZABLE));
         }
         return closed;
     }
@@ -142,17 +142,18 @@ public final class CheckerRunner {
                 .with(Lists.map(
                         run.history().operations(), operation -> operation.with(Version.NONE))));
         return checkers.stream()
-                .filter(checker -> Lattice.implied(LINEARIZABLE).contains(checker.name()))
-                .filter(checker -> LevelMap.hasStatus(verdicts, checker.name(), Status.INVALID))
+                .filter(checker ->
+                        Lattice.implied(Promise.LINEARIZABLE).contains(checker.promise()))
+                .filter(checker -> LevelMap.hasStatus(verdicts, checker.promise(), Status.INVALID))
                 .anyMatch(checker -> checker.judge(answers).status() == Status.INVALID);
     }
 
-    private void imply(Collection<String> weaker, String stronger) {
-        weaker.forEach(weakerName -> implied.putIfAbsent(weakerName, followsFrom(stronger)));
+    private void imply(Collection<Promise> weaker, Promise stronger) {
+        weaker.forEach(weakerModel -> implied.putIfAbsent(weakerModel, followsFrom(stronger)));
     }
 
-    private static String followsFrom(String stronger) {
-        return "It follows from " + stronger + ", which holds.";
+    private static String followsFrom(Promise stronger) {
+        return "It follows from " + stronger.key() + ", which holds.";
     }
 
     /** Runs a checker. If a weaker model is broken and a proof is needless or slow, it returns unknown, which {@link #closed} replaces. */
@@ -160,16 +161,16 @@ public final class CheckerRunner {
         if (!(checker instanceof OrderChecker order)) {
             return checker.judge(run);
         }
-        boolean brief = isLong && !asked.contains(order.name());
+        boolean brief = isLong && !asked.contains(order.promise());
         // While linearizability is undecided, the proofs of weaker models may still decide it.
         boolean needless = purpose == Purpose.COUNTING
-                && !asked.contains(order.name())
-                && LevelMap.hasStatus(verdicts, LINEARIZABLE, Status.INVALID);
+                && !asked.contains(order.promise())
+                && LevelMap.hasStatus(verdicts, Promise.LINEARIZABLE, Status.INVALID);
         if ((brief
                         || needless
                         || order instanceof Sequential
                         || hasManyChains(order, LONG_RUN_COST))
-                && Lattice.MAP.followsFromWeaker(verdicts, order.name())) {
+                && Lattice.MAP.followsFromWeaker(verdicts, order.promise())) {
             return Verdict.unknown("");
         }
         return (brief ? order.brief() : order).judge(run);
@@ -185,15 +186,15 @@ public final class CheckerRunner {
 
     /** The verdict on a model that is known to hold. It counts as tested only if the history had a chance to break this very model. */
     private Verdict confirm(Checker checker, String reason) {
-        String name = checker.name();
-        boolean needsReason = purpose == Purpose.READING || asked.contains(name);
-        if ((needsReason || !Occasions.areCertain(name, run)) && !takesTooLong(checker)) {
+        Promise model = checker.promise();
+        boolean needsReason = purpose == Purpose.READING || asked.contains(model);
+        if ((needsReason || !Occasions.areCertain(model, run)) && !takesTooLong(checker)) {
             Verdict verdict = ownVerdict(checker);
-            if (verdict.status() != Status.UNKNOWN || !Occasions.areKnown(name)) {
+            if (verdict.status() != Status.UNKNOWN || !Occasions.areKnown(model)) {
                 return verdict;
             }
         }
-        return Occasions.exist(name, run) ? Verdict.valid(reason) : Verdict.untested(reason);
+        return Occasions.exist(model, run) ? Verdict.valid(reason) : Verdict.untested(reason);
     }
 
     private boolean takesTooLong(Checker checker) {
@@ -203,7 +204,7 @@ public final class CheckerRunner {
 
     /** A run that is linearizable, or fits the store's order, needs no search for an order. */
     private Verdict ownVerdict(Checker checker) {
-        if (checker instanceof OrderChecker order && holds(LINEARIZABLE, verdicts)) {
+        if (checker instanceof OrderChecker order && holds(Promise.LINEARIZABLE, verdicts)) {
             return order instanceof Sequential ? Sequential.ofLinearizable(run) : order.atOnce(run);
         } else if (checker instanceof OrderChecker order && inStoreOrder) {
             Verdict verdict = order.atOnce(run);
@@ -212,27 +213,27 @@ public final class CheckerRunner {
         return search(checker);
     }
 
-    private static boolean holds(String name, Map<String, Verdict> verdicts) {
-        return LevelMap.hasStatus(verdicts, name, Status.VALID);
+    private static boolean holds(Promise model, Map<Promise, Verdict> verdicts) {
+        return LevelMap.hasStatus(verdicts, model, Status.VALID);
     }
 
     /**
      * The models that need no check if this one holds. An order that explains the answers need not be
      * the store's, by which the session guarantees are judged.
      */
-    private static List<String> impliedBy(String name, Dossier run) {
-        return Lattice.implied(name).stream()
-                .filter(weaker -> name.equals(LINEARIZABLE)
+    private static List<Promise> impliedBy(Promise model, Dossier run) {
+        return Lattice.implied(model).stream()
+                .filter(weaker -> model.equals(Promise.LINEARIZABLE)
                         || !Lattice.SESSION_GUARANTEES.contains(weaker)
                         || !Dependencies.isByStore(run))
                 .toList();
     }
 
-    private static int rank(String name) {
-        if (RUN_FIRST.contains(name)) {
-            return RUN_FIRST.indexOf(name) - RUN_FIRST.size() - 1;
+    private static int rank(Promise model) {
+        if (RUN_FIRST.contains(model)) {
+            return RUN_FIRST.indexOf(model) - RUN_FIRST.size() - 1;
         }
-        return name.equals(SEQUENTIAL) ? Lattice.LEVELS.size() : Lattice.place(name);
+        return model.equals(Promise.SEQUENTIAL) ? Lattice.LEVELS.size() : Lattice.place(model);
     }
 
     /**
@@ -240,69 +241,69 @@ public final class CheckerRunner {
      * changes in another order than the linearization. Otherwise a breach of a weaker model is one of the stronger
      * models too, and a history that keeps a stronger model keeps the weaker ones.
      */
-    public static Map<String, Verdict> closed(Map<String, Verdict> verdicts) {
-        Map<String, Verdict> closed = new LinkedHashMap<>(verdicts);
-        if (holds(LINEARIZABLE, verdicts)) {
-            markWeakerValid(closed, LINEARIZABLE);
+    public static Map<Promise, Verdict> closed(Map<Promise, Verdict> verdicts) {
+        Map<Promise, Verdict> closed = new LinkedHashMap<>(verdicts);
+        if (holds(Promise.LINEARIZABLE, verdicts)) {
+            markWeakerValid(closed, Promise.LINEARIZABLE);
             return inheritTested(closed);
         }
         for (Level level : Lattice.LEVELS) {
-            if (closed.containsKey(level.name())) {
-                inheritBreach(closed, level.name());
+            if (closed.containsKey(level.promise())) {
+                inheritBreach(closed, level.promise());
             }
         }
         for (Level level : Lattice.LEVELS) {
-            if (holds(level.name(), closed)) {
-                markWeakerValid(closed, level.name());
+            if (holds(level.promise(), closed)) {
+                markWeakerValid(closed, level.promise());
             }
         }
         return inheritTested(closed);
     }
 
     /** If a history could have broken a weaker model, it could have broken the stronger ones, too. */
-    private static Map<String, Verdict> inheritTested(Map<String, Verdict> verdicts) {
+    private static Map<Promise, Verdict> inheritTested(Map<Promise, Verdict> verdicts) {
         for (Level level : Lattice.LEVELS) {
-            Verdict verdict = verdicts.get(level.name());
+            Verdict verdict = verdicts.get(level.promise());
             if (verdict != null && verdict.status() == Status.VALID && !verdict.tested()) {
-                Lattice.implied(level.name()).stream()
+                Lattice.implied(level.promise()).stream()
                         .filter(READ_ONLY_MODELS::contains)
                         .filter(weaker -> holds(weaker, verdicts)
                                 && verdicts.getOrDefault(weaker, verdict).tested())
                         .findFirst()
                         .ifPresent(weaker -> verdicts.put(
-                                level.name(),
-                                Verdict.valid("An answer that violates " + weaker
+                                level.promise(),
+                                Verdict.valid("An answer that violates " + weaker.key()
                                         + " would have violated this, too, and none did.")));
             }
         }
         return verdicts;
     }
 
-    private static void inheritBreach(Map<String, Verdict> verdicts, String name) {
-        if (LevelMap.hasStatus(verdicts, name, Status.INVALID)) {
+    private static void inheritBreach(Map<Promise, Verdict> verdicts, Promise model) {
+        if (LevelMap.hasStatus(verdicts, model, Status.INVALID)) {
             return;
         }
         for (Level level : Lattice.LEVELS) {
-            Verdict broken = verdicts.get(level.name());
+            Verdict broken = verdicts.get(level.promise());
             if (broken != null
                     && broken.status() == Status.INVALID
-                    && Lattice.implied(name).contains(level.name())) {
-                verdicts.put(name, LevelMap.includesBroken(level.name(), broken));
+                    && Lattice.implied(model).contains(level.promise())) {
+                verdicts.put(model, LevelMap.includesBroken(level.promise(), broken));
                 return;
             }
         }
     }
 
-    private static void markWeakerValid(Map<String, Verdict> verdicts, String stronger) {
+    private static void markWeakerValid(Map<Promise, Verdict> verdicts, Promise stronger) {
         boolean tested = verdicts.getOrDefault(stronger, Verdict.unknown("")).tested();
         String reason = followsFrom(stronger);
-        for (String weaker : Lattice.implied(stronger)) {
+        for (Promise weaker : Lattice.implied(stronger)) {
             Verdict verdict = verdicts.get(weaker);
             if (verdict != null && verdict.status() != Status.VALID) {
                 // Reads that differ must not be passed over, even if a late write can explain them.
                 String all = verdict.status() == Status.UNKNOWN
                                 && !verdict.evidence().isEmpty()
-                                && weaker.equals("convergence")
+                                && weaker.equals(Promise.CONVERGENCE)
                         ? reason + " Yet " + verdict.evidence().get(0).text() + " and "
                                 + verdict.evidence().get(1).text()
                                 + "; only a change of unknown outcome can explain that."

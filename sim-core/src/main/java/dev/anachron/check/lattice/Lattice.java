@@ -2,6 +2,8 @@ package dev.anachron.check.lattice;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.lattice.Level.Availability;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,120 +17,133 @@ import java.util.SortedSet;
  * as they are defined here.
  */
 public final class Lattice {
-    static final String LINEARIZABLE = "linearizable";
-    static final String SEQUENTIAL = "sequential";
 
-    static final List<String> SESSION_GUARANTEES = List.of(
-            "read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads");
+    static final List<Promise> SESSION_GUARANTEES = List.of(
+            Promise.READ_YOUR_WRITES,
+            Promise.MONOTONIC_READS,
+            Promise.MONOTONIC_WRITES,
+            Promise.WRITES_FOLLOW_READS);
 
     /** From the strongest to the weakest. */
     public static final List<Level> LEVELS = List.of(
             new Level(
-                    LINEARIZABLE,
-                    List.of(SEQUENTIAL, "regular", "convergence"),
+                    Promise.LINEARIZABLE,
+                    List.of(Promise.SEQUENTIAL, Promise.REGULAR, Promise.CONVERGENCE),
                     true,
                     Availability.UNAVAILABLE,
                     "Herlihy and Wing 1990"),
-            new Level("regular", List.of("safe"), true, Availability.UNAVAILABLE, "Lamport 1986"),
-            new Level("safe", List.of(), true, Availability.UNAVAILABLE, "Lamport 1986"),
             new Level(
-                    SEQUENTIAL,
-                    List.of("causal", "causal-convergence", "consistent-prefix"),
+                    Promise.REGULAR,
+                    List.of(Promise.SAFE),
+                    true,
+                    Availability.UNAVAILABLE,
+                    "Lamport 1986"),
+            new Level(Promise.SAFE, List.of(), true, Availability.UNAVAILABLE, "Lamport 1986"),
+            new Level(
+                    Promise.SEQUENTIAL,
+                    List.of(Promise.CAUSAL, Promise.CAUSAL_CONVERGENCE, Promise.CONSISTENT_PREFIX),
                     false,
                     Availability.UNAVAILABLE,
                     "Lamport 1979"),
             new Level(
-                    "causal-convergence",
+                    Promise.CAUSAL_CONVERGENCE,
                     SESSION_GUARANTEES,
                     false,
                     Availability.STICKY,
                     "Bouajjani, Enea, Guerraoui and Hamza 2017"),
             new Level(
-                    "causal",
-                    List.of("pram", "writes-follow-reads"),
+                    Promise.CAUSAL,
+                    List.of(Promise.PRAM, Promise.WRITES_FOLLOW_READS),
                     false,
                     Availability.STICKY,
                     "Ahamad and others 1995"),
             new Level(
-                    "pram",
-                    List.of("monotonic-reads", "monotonic-writes", "read-your-writes"),
+                    Promise.PRAM,
+                    List.of(
+                            Promise.MONOTONIC_READS,
+                            Promise.MONOTONIC_WRITES,
+                            Promise.READ_YOUR_WRITES),
                     false,
                     Availability.STICKY,
                     "Lipton and Sandberg 1988"),
             new Level(
-                    "read-your-writes",
+                    Promise.READ_YOUR_WRITES,
                     List.of(),
                     false,
                     Availability.STICKY,
                     "Terry and others 1994"),
             new Level(
-                    "monotonic-reads",
+                    Promise.MONOTONIC_READS,
                     List.of(),
                     false,
                     Availability.TOTAL,
                     "Terry and others 1994"),
             new Level(
-                    "monotonic-writes",
+                    Promise.MONOTONIC_WRITES,
                     List.of(),
                     false,
                     Availability.TOTAL,
                     "Terry and others 1994"),
             new Level(
-                    "writes-follow-reads",
+                    Promise.WRITES_FOLLOW_READS,
                     List.of(),
                     false,
                     Availability.TOTAL,
                     "Terry and others 1994"),
             new Level(
-                    "consistent-prefix", List.of(), false, Availability.UNAVAILABLE, "Terry 2013"),
-            new Level("convergence", List.of(), true, Availability.TOTAL, "Vogels 2009"));
+                    Promise.CONSISTENT_PREFIX,
+                    List.of(),
+                    false,
+                    Availability.UNAVAILABLE,
+                    "Terry 2013"),
+            new Level(Promise.CONVERGENCE, List.of(), true, Availability.TOTAL, "Vogels 2009"));
 
     /** The models on their map. */
-    public static final LevelMap MAP = new LevelMap(LEVELS, List.of(LINEARIZABLE));
+    public static final LevelMap MAP = new LevelMap(LEVELS, List.of(Promise.LINEARIZABLE));
 
-    private static final Map<String, Integer> PLACES = new LinkedHashMap<>();
+    private static final Map<Promise, Integer> PLACES = new LinkedHashMap<>();
 
     static {
-        LEVELS.forEach(level -> PLACES.put(level.name(), PLACES.size()));
+        LEVELS.forEach(level -> PLACES.put(level.promise(), PLACES.size()));
     }
 
     private Lattice() {}
 
-    /** Whether a model has this name. */
-    public static boolean has(String name) {
-        return MAP.has(name);
+    /** Whether a promise is one of the models. */
+    public static boolean has(Subject model) {
+        return MAP.has(model);
     }
 
     /** All other models that a model implies. */
-    public static SortedSet<String> implied(String name) {
-        return MAP.implied(name);
+    public static SortedSet<Promise> implied(Subject model) {
+        return MAP.implied(model);
     }
 
     /**
-     * The named models and all others whose verdicts can decide theirs. Linearizability needs no others
+     * These models and all others whose verdicts can decide theirs. Linearizability needs no others
      * unless its search gives up.
      */
-    public static List<String> related(List<String> names) {
+    public static List<Promise> related(List<? extends Subject> models) {
         return LEVELS.stream()
-                .map(Level::name)
-                .filter(name -> names.stream()
-                        .anyMatch(asked -> asked.equals(name) || canDecide(name, asked)))
+                .map(Level::promise)
+                .filter(model -> models.stream()
+                        .anyMatch(asked -> asked.equals(model) || canDecide(model, asked)))
                 .toList();
     }
 
     /** A model's place in the list from the strongest to the weakest; 0 for any other checker. */
-    static int place(String name) {
-        return PLACES.getOrDefault(name, 0);
+    static int place(Promise model) {
+        return PLACES.getOrDefault(model, 0);
     }
 
-    private static boolean canDecide(String name, String asked) {
+    private static boolean canDecide(Promise model, Subject asked) {
         return has(asked)
-                && !asked.equals(LINEARIZABLE)
-                && (implied(name).contains(asked) || implied(asked).contains(name));
+                && !asked.equals(Promise.LINEARIZABLE)
+                && (implied(model).contains(asked) || implied(asked).contains(model));
     }
 
     /** The strongest models that hold and were tested: no other such model implies them. */
-    public static List<String> strongest(Map<String, Verdict> verdicts) {
+    public static List<Promise> strongest(Map<Promise, Verdict> verdicts) {
         return MAP.strongest(verdicts, Verdict::tested);
     }
 }

@@ -1,18 +1,24 @@
 package dev.anachron.check.lattice;
 
+import dev.anachron.subject.Promise;
+
 import java.util.List;
 
 /**
  * A consistency model and its place among the others.
  *
- * @param name the name of its checker
+ * @param promise the model
  * @param weaker the models that it implies directly
  * @param local whether a history keeps it if each object alone does
  * @param availability the availability that a store with this model can reach
  * @param source the paper that defined it
  */
 public record Level(
-        String name, List<String> weaker, boolean local, Availability availability, String source) {
+        Promise promise,
+        List<Promise> weaker,
+        boolean local,
+        Availability availability,
+        String source) {
 
     /**
      * Bailis and others, "Highly available transactions", VLDB 2014, section 5; jepsen.io/consistency; for the

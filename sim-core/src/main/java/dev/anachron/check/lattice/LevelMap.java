@@ -2,6 +2,8 @@ package dev.anachron.check.lattice;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class LevelMap {
     private final List<Level> levels;
     /** Models whose verdicts never follow from others. */
-    private final List<String> selfDecided;
+    private final List<Promise> selfDecided;
 
-    private final Map<String, Level> byName = new LinkedHashMap<>();
-    private final Map<String, SortedSet<String>> implied = new LinkedHashMap<>();
+    private final Map<Subject, Level> byModel = new LinkedHashMap<>();
+    private final Map<Subject, SortedSet<Promise>> implied = new LinkedHashMap<>();
 
     /**
      * A map of models from the strongest to the weakest. Each names only other models of the list
@@ -40,21 +42,21 @@ public final class LevelMap {
     /**
      * A map in which some models are only decided by their own checkers.
      *
-     * @param selfDecided the names of these models
+     * @param selfDecided these models
      */
-    LevelMap(List<Level> levels, List<String> selfDecided) {
+    LevelMap(List<Level> levels, List<Promise> selfDecided) {
         this.levels = List.copyOf(levels);
         this.selfDecided = List.copyOf(selfDecided);
-        levels.forEach(level -> byName.put(level.name(), level));
+        levels.forEach(level -> byModel.put(level.promise(), level));
         levels.forEach(level -> implied.put(
-                level.name(), Collections.unmodifiableSortedSet(impliedBy(level.name()))));
+                level.promise(), Collections.unmodifiableSortedSet(impliedBy(level.promise()))));
     }
 
-    private SortedSet<String> impliedBy(String name) {
-        SortedSet<String> found = new TreeSet<>();
-        Deque<String> pending = new ArrayDeque<>(level(name).weaker());
+    private SortedSet<Promise> impliedBy(Promise model) {
+        SortedSet<Promise> found = new TreeSet<>();
+        Deque<Promise> pending = new ArrayDeque<>(level(model).weaker());
         while (!pending.isEmpty()) {
-            String next = pending.remove();
+            Promise next = pending.remove();
             if (found.add(next)) {
                 pending.addAll(level(next).weaker());
             }
@@ -62,19 +64,19 @@ public final class LevelMap {
         return found;
     }
 
-    /** A map of only the named models, with the implications among them. */
-    public LevelMap of(Collection<String> names) {
+    /** A map of only these models, with the implications among them. */
+    public LevelMap of(Collection<Promise> models) {
         List<Level> some = new ArrayList<>();
         for (Level level : levels) {
-            if (names.contains(level.name())) {
-                Collection<String> below = implied(level.name());
-                List<String> weaker = levels.stream()
-                        .map(Level::name)
-                        .filter(names::contains)
+            if (models.contains(level.promise())) {
+                Collection<Promise> below = implied(level.promise());
+                List<Promise> weaker = levels.stream()
+                        .map(Level::promise)
+                        .filter(models::contains)
                         .filter(below::contains)
                         .toList();
                 some.add(new Level(
-                        level.name(),
+                        level.promise(),
                         weaker.stream()
                                 .filter(candidate -> weaker.stream()
                                         .noneMatch(other -> implied(other).contains(candidate)))
@@ -92,24 +94,22 @@ public final class LevelMap {
         return levels;
     }
 
-    /** Whether a model has this name. */
-    public boolean has(String name) {
-        return byName.containsKey(name);
+    public boolean has(Subject model) {
+        return byModel.containsKey(model);
     }
 
-    /** The model of that name. */
-    public Level level(String name) {
-        return known(byName.get(name), name);
+    public Level level(Promise model) {
+        return known(byModel.get(model), model);
     }
 
     /** All other models that a model implies. */
-    public SortedSet<String> implied(String name) {
-        return known(implied.get(name), name);
+    public SortedSet<Promise> implied(Subject model) {
+        return known(implied.get(model), model);
     }
 
-    private static <T> T known(@Nullable T found, String name) {
+    private static <T> T known(@Nullable T found, Subject model) {
         if (found == null) {
-            throw new IllegalArgumentException("no model is called " + name);
+            throw new IllegalArgumentException("no model is called " + model.key());
         }
         return found;
     }
@@ -118,19 +118,20 @@ public final class LevelMap {
      * The map as text, one line per model, below a model that implies it: {@code │ ├─ causal}. A
      * model that two others imply is drawn below the first.
      */
-    public Map<String, String> drawn() {
-        Map<String, String> lines = new LinkedHashMap<>();
+    public Map<Promise, String> drawn() {
+        Map<Promise, String> lines = new LinkedHashMap<>();
         for (Level level : levels) {
-            if (!lines.containsKey(level.name())) {
-                draw(level.name(), "", "", lines);
+            if (!lines.containsKey(level.promise())) {
+                draw(level.promise(), "", "", lines);
             }
         }
         return lines;
     }
 
-    private void draw(String name, String prefix, String childPrefix, Map<String, String> lines) {
-        lines.put(name, prefix + name);
-        List<String> below = level(name).weaker().stream()
+    private void draw(
+            Promise model, String prefix, String childPrefix, Map<Promise, String> lines) {
+        lines.put(model, prefix + model.key());
+        List<Promise> below = level(model).weaker().stream()
                 .filter(weaker -> !lines.containsKey(weaker))
                 .toList();
         for (int i = 0; i < below.size(); i++) {
@@ -148,58 +149,58 @@ public final class LevelMap {
      *
      * @param counts which of the verdicts that hold count
      */
-    public List<String> strongest(Map<String, Verdict> verdicts, Predicate<Verdict> counts) {
-        List<String> held = levels.stream()
-                .map(Level::name)
-                .filter(name -> hasStatus(verdicts, name, Status.VALID))
-                .filter(name -> counts.test(verdicts.get(name)))
+    public List<Promise> strongest(Map<Promise, Verdict> verdicts, Predicate<Verdict> counts) {
+        List<Promise> held = levels.stream()
+                .map(Level::promise)
+                .filter(model -> hasStatus(verdicts, model, Status.VALID))
+                .filter(model -> counts.test(verdicts.get(model)))
                 .toList();
         return held.stream()
-                .filter(name -> held.stream().noneMatch(other -> implied(other).contains(name)))
+                .filter(model -> held.stream().noneMatch(other -> implied(other).contains(model)))
                 .toList();
     }
 
     /** Whether a weaker model is violated, too. That says more than this model's own violation. */
-    public boolean followsFromWeaker(Map<String, Verdict> verdicts, String name) {
-        return selfDecided.contains(name)
-                ? provedBy(verdicts, name).isPresent()
-                : has(name)
-                        && implied(name).stream()
+    public boolean followsFromWeaker(Map<Promise, Verdict> verdicts, Subject model) {
+        return selfDecided.contains(model)
+                ? provedBy(verdicts, model).isPresent()
+                : has(model)
+                        && implied(model).stream()
                                 .anyMatch(weaker -> hasStatus(verdicts, weaker, Status.INVALID));
     }
 
     /** A violated model that this one implies and that implies no other violated one. */
-    public Optional<String> brokenBelow(Map<String, Verdict> verdicts, String name) {
-        Optional<String> proving =
-                selfDecided.contains(name) ? provedBy(verdicts, name) : Optional.empty();
-        return proving.isPresent() ? proving : allBrokenBelow(verdicts, name).findFirst();
+    public Optional<Promise> brokenBelow(Map<Promise, Verdict> verdicts, Subject model) {
+        Optional<Promise> proving =
+                selfDecided.contains(model) ? provedBy(verdicts, model) : Optional.empty();
+        return proving.isPresent() ? proving : allBrokenBelow(verdicts, model).findFirst();
     }
 
     /** All violated models that this one implies and that imply no other violated one. */
-    public Stream<String> allBrokenBelow(Map<String, Verdict> verdicts, String name) {
-        return implied(name).stream()
+    public Stream<Promise> allBrokenBelow(Map<Promise, Verdict> verdicts, Subject model) {
+        return implied(model).stream()
                 .filter(weaker -> hasStatus(verdicts, weaker, Status.INVALID))
                 .filter(weaker -> !followsFromWeaker(verdicts, weaker));
     }
 
     /** The weaker model whose proof has replaced this model's own. */
-    private Optional<String> provedBy(Map<String, Verdict> verdicts, String name) {
-        return allBrokenBelow(verdicts, name)
+    private Optional<Promise> provedBy(Map<Promise, Verdict> verdicts, Subject model) {
+        return allBrokenBelow(verdicts, model)
                 .filter(weaker -> includesBroken(weaker, known(verdicts.get(weaker), weaker))
-                        .equals(verdicts.get(name)))
+                        .equals(verdicts.get(model)))
                 .findFirst();
     }
 
     /** The verdict on a model that implies a violated one. */
-    public static Verdict includesBroken(String weaker, Verdict broken) {
+    public static Verdict includesBroken(Promise weaker, Verdict broken) {
         return Verdict.invalid(
-                "It includes " + weaker + ", which is violated: " + broken.reason(),
+                "It includes " + weaker.key() + ", which is violated: " + broken.reason(),
                 broken.evidence());
     }
 
     /** Whether a model was judged, and with this result. */
-    static boolean hasStatus(Map<String, Verdict> verdicts, String name, Status status) {
-        Verdict verdict = verdicts.get(name);
+    public static boolean hasStatus(Map<Promise, Verdict> verdicts, Promise model, Status status) {
+        Verdict verdict = verdicts.get(model);
         return verdict != null && verdict.status() == status;
     }
 }

@@ -14,6 +14,7 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -48,7 +49,7 @@ public final class Linearizable extends AbstractChecker {
     /** A checker with another budget for each object. */
     public Linearizable(Budget budget) {
         super(
-                "linearizable",
+                Promise.LINEARIZABLE,
                 "Every operation takes effect at one instant between its call and its return, as if"
                         + " there were a single copy.");
         this.budget = budget;

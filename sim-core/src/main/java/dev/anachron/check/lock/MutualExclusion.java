@@ -9,6 +9,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.lock.Holds.Hold;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -33,7 +34,7 @@ public final class MutualExclusion extends TraceChecker {
 
     public MutualExclusion() {
         super(
-                "mutual-exclusion",
+                Promise.MUTUAL_EXCLUSION,
                 "A lock has one holder at a time, and no write of a holder takes effect after the lock was"
                         + " given to another.");
     }

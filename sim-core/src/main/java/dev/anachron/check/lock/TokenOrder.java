@@ -8,6 +8,7 @@ import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Completed;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -27,7 +28,7 @@ public final class TokenOrder extends TraceChecker {
 
     public TokenOrder() {
         super(
-                "token-order",
+                Promise.TOKEN_ORDER,
                 "A storage that has taken a write takes none with an older fencing token.");
     }
 

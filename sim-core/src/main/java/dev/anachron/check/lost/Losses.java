@@ -18,6 +18,7 @@ import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.FinalState;
+import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -59,7 +60,7 @@ public final class Losses {
 
     /** Whether the real system keeps writes that its model loses. Then no write counts as lost. */
     private static boolean areOmitted(Dossier run) {
-        return run.load().measuring().omits("lost-writes");
+        return run.load().measuring().omits(Promise.DURABILITY);
     }
 
     private static List<LostWrite> find(Dossier run) {

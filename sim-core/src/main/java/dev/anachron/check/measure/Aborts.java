@@ -2,17 +2,24 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Violation;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Progress.Stage;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.TraceEvent.Noted;
 
 /** The number of aborted transactions, which is the cost of isolation beside time. */
 public final class Aborts extends AbstractMeasure {
     public Aborts() {
-        super("aborts", "How many attempts at transactions were aborted; their clients try again.");
+        super(
+                "aborts",
+                Family.NONE,
+                MeasureWording.count(
+                        "aborted attempt(s)", "# attempt(s) at a transaction (were) aborted"),
+                "How many attempts at transactions were aborted; their clients try again.");
     }
 
     @Override

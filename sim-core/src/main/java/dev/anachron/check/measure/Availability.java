@@ -3,6 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.Interval;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
+import dev.anachron.subject.Family;
 
 import java.util.List;
 
@@ -17,6 +19,8 @@ public final class Availability extends AbstractMeasure {
     public Availability() {
         super(
                 "availability",
+                Family.AVAILABILITY,
+                MeasureWording.amount("availability", "clients were served # of the time"),
                 "The share of the clients' active time, between 0 and 1, without an outage."
                         + " An outage of only reads, only writes, one shard or some keys counts, too.");
     }

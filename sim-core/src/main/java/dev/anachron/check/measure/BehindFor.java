@@ -3,18 +3,28 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Violation;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.AppliedEntries;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 
 /** For how long a node has not caught up when the run ends. It is measured only where a scenario names it. */
 public record BehindFor() implements Measure {
-    public static final String NAME = "behind-for";
+    @Override
+    public String key() {
+        return "behind-for";
+    }
 
     @Override
-    public String name() {
-        return NAME;
+    public Family family() {
+        return Family.NONE;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return MeasureWording.amount("time behind", "a node stayed behind for #");
     }
 
     @Override

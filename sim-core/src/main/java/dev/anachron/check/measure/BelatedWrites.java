@@ -6,12 +6,15 @@ import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Gravity;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,13 +30,19 @@ import java.util.Map;
  */
 public final class BelatedWrites extends AbstractMeasure implements CountedErrors {
 
-    public static final String NAME = "belated-writes";
-
     public BelatedWrites() {
         super(
-                NAME,
+                "belated-writes",
+                Family.NONE,
+                MeasureWording.count(
+                        "belated write(s)", "# write(s) took effect after the client had given up"),
                 "How many writes took effect late: their client had given up, a read did not find them, and"
                         + " a later read did.");
+    }
+
+    @Override
+    public Gravity gravity() {
+        return Gravity.UNRANKED;
     }
 
     @Override

@@ -3,8 +3,10 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Violation;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
 
@@ -20,6 +22,8 @@ public final class ConvergedAfter extends AbstractMeasure {
         super(
                 "converged-after",
                 "ms",
+                Family.RECOVERY,
+                MeasureWording.amount("time to recover"),
                 "How long after the last fault with an effect struck or healed until from then on there was a leader"
                         + " and every operation that was called succeeded, in milliseconds; infinite when"
                         + " that never came.");

@@ -5,8 +5,10 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Statement;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
 
 /** The longest {@linkplain ClientDeadline deadline} of any request. */
 public final class Deadline extends AbstractMeasure {
@@ -14,6 +16,8 @@ public final class Deadline extends AbstractMeasure {
         super(
                 "deadline",
                 "ms",
+                Family.NONE,
+                MeasureWording.amount("deadline"),
                 "The longest deadline of any request. A request that misses its deadline begins an outage.");
     }
 

@@ -4,11 +4,13 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Noted;
 
@@ -27,11 +29,20 @@ import java.util.TreeSet;
  * be old on purpose.
  */
 public record DivergedFor() implements Measure {
-    public static final String NAME = "diverged-for";
+    @Override
+    public String key() {
+        return "diverged-for";
+    }
 
     @Override
-    public String name() {
-        return NAME;
+    public Family family() {
+        return Family.NONE;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return MeasureWording.amount(
+                "time of disagreement", "replicas disagreed about a write for #");
     }
 
     @Override

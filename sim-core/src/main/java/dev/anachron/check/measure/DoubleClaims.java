@@ -6,10 +6,13 @@ import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,13 +22,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts how often a client was told that it had created an object, such as a user name, that another client had got too. */
 public final class DoubleClaims extends AbstractMeasure implements CountedErrors {
-    public static final String NAME = "double-claims";
-
     public DoubleClaims() {
         super(
-                NAME,
+                "double-claims",
+                Family.NONE,
+                MeasureWording.count(
+                        "double claim(s)",
+                        "# claim(s) succeeded for a name that was already taken"),
                 "How many times a client was told that it had created an object when another client had been"
                         + " told the same.");
+    }
+
+    @Override
+    public Gravity gravity() {
+        return Gravity.DOUBLE_EFFECT;
     }
 
     @Override

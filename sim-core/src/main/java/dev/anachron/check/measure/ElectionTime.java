@@ -3,7 +3,9 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Violation;
+import dev.anachron.subject.Family;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param percentile the percentile; null for the mean
  */
 public record ElectionTime(@Nullable Percentile percentile) implements Measure {
-    /** The name of these measures before the last dot. */
-    public static final String FAMILY = "election-time.";
 
     /** Five percentiles and the mean. */
     public static final List<Measure> ALL = List.of(
@@ -26,8 +26,19 @@ public record ElectionTime(@Nullable Percentile percentile) implements Measure {
             new ElectionTime(Percentile.P99));
 
     @Override
-    public String name() {
-        return FAMILY + (percentile == null ? "mean" : percentile.text());
+    public String key() {
+        return "election-time." + (percentile == null ? "mean" : percentile.text());
+    }
+
+    @Override
+    public Family family() {
+        return Family.ELECTION_TIME;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return MeasureWording.amount(
+                (percentile == null ? "mean" : percentile.adjective()) + " election time");
     }
 
     @Override

@@ -2,14 +2,18 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Silence;
+import dev.anachron.subject.Family;
 
 /** The number of elections of a leader. */
 public final class Elections extends AbstractMeasure {
-    public static final String NAME = "elections";
-
     public Elections() {
-        super(NAME, "How many epochs (terms, views) had a leader; the shards' together.");
+        super(
+                "elections",
+                Family.ELECTION_COUNT,
+                MeasureWording.count("election(s)", "# election(s) (were) won"),
+                "How many epochs (terms, views) had a leader; the shards' together.");
     }
 
     @Override

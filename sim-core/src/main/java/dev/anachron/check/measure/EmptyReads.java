@@ -5,10 +5,13 @@ import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Gravity;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,13 +23,20 @@ import java.util.Map;
  * available, and of as little use to its clients as one that is silent.
  */
 public final class EmptyReads extends AbstractMeasure implements CountedErrors {
-    public static final String NAME = "empty-reads";
-
     public EmptyReads() {
         super(
-                NAME,
+                "empty-reads",
+                Family.NONE,
+                MeasureWording.count(
+                        "empty read(s)",
+                        "# read(s) came back empty after a value had been written"),
                 "How many reads found nothing although an acknowledged write had given the object a value before;"
                         + " it may have been deleted or lost since.");
+    }
+
+    @Override
+    public Gravity gravity() {
+        return Gravity.UNRANKED;
     }
 
     @Override

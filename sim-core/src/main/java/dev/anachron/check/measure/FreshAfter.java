@@ -3,6 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.Visibility;
 
 import java.util.List;
@@ -16,8 +18,6 @@ import java.util.List;
  *     sweep that looks good enough; otherwise it is the quantile of the measured times
  */
 public record FreshAfter(Percentile percentile, boolean swept) implements AboutStaleReads {
-    /** The name of these measures before the probability. */
-    public static final String FAMILY = "fresh-after.";
 
     public static final FreshAfter P999 = new FreshAfter(Percentile.P999, false);
     public static final FreshAfter P999_SWEPT = new FreshAfter(Percentile.P999, true);
@@ -26,8 +26,19 @@ public record FreshAfter(Percentile percentile, boolean swept) implements AboutS
             List.of(new FreshAfter(Percentile.P99, false), P999, P999_SWEPT);
 
     @Override
-    public String name() {
-        return FAMILY + percentile.text() + (swept ? ".swept" : "");
+    public String key() {
+        return "fresh-after." + percentile.text() + (swept ? ".swept" : "");
+    }
+
+    @Override
+    public Family family() {
+        return Family.NONE;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return MeasureWording.amount(percentile.text() + " of the time until "
+                + (swept ? "probing " : "") + "reads are fresh");
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.Visibility;
 
 import java.util.List;
@@ -20,10 +22,10 @@ import java.util.stream.Stream;
  */
 public record FreshReads(long afterNanos) implements AboutStaleReads {
     /** The name of these measures before the time. */
-    private static final String FAMILY = "fresh-at.";
+    private static final String PREFIX = "fresh-at.";
 
     private static final Pattern NAMED =
-            Pattern.compile(Pattern.quote(FAMILY) + "(\\d{1,6}(?:\\.\\d{1,3})?)(ns|us|ms|s)");
+            Pattern.compile(Pattern.quote(PREFIX) + "(\\d{1,6}(?:\\.\\d{1,3})?)(ns|us|ms|s)");
 
     public static final List<Measure> ALL = Stream.of(0, 1, 5, 10, 100)
             .map(millis -> (Measure) new FreshReads(SimTime.millis(millis)))
@@ -42,12 +44,23 @@ public record FreshReads(long afterNanos) implements AboutStaleReads {
             default -> SimTime.SECOND;
         };
         long nanos = StrictMath.round(Double.parseDouble(named.group(1)) * unit);
-        return Optional.of(new FreshReads(nanos)).filter(reads -> reads.name().equals(measure));
+        return Optional.of(new FreshReads(nanos)).filter(reads -> reads.key().equals(measure));
     }
 
     @Override
-    public String name() {
-        return FAMILY + SimTime.span(afterNanos);
+    public String key() {
+        return PREFIX + SimTime.span(afterNanos);
+    }
+
+    @Override
+    public Family family() {
+        return Family.NONE;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return MeasureWording.amount("coordinators' share of fresh reads "
+                + SimTime.span(afterNanos) + " after a write");
     }
 
     /** {@code at once}, {@code after 25ms}. */

@@ -3,8 +3,10 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Silence;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Noted;
 
@@ -14,11 +16,12 @@ import java.util.stream.IntStream;
 
 /** How often another node became the leader. A leader that is elected again is no change, nor is a hand-over to the preferred node at the start. */
 public final class LeaderChanges extends AbstractMeasure {
-    public static final String NAME = "leader-changes";
-
     public LeaderChanges() {
         super(
-                NAME,
+                "leader-changes",
+                Family.RECOVERY,
+                MeasureWording.count("leader change(s)", "the leader changed # time(s)")
+                        .atZero("the leader did not change"),
                 "How often another node than the last leader was elected in the measuring window; the shards' together."
                         + " A hand-over to the preferred node at the start does not count.");
     }

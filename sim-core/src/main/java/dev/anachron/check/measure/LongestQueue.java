@@ -2,7 +2,9 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Violation;
+import dev.anachron.subject.Family;
 
 /** The longest queue of requests at any node. */
 public final class LongestQueue extends AbstractMeasure {
@@ -12,6 +14,9 @@ public final class LongestQueue extends AbstractMeasure {
     public LongestQueue() {
         super(
                 "longest-queue",
+                Family.NONE,
+                MeasureWording.count(
+                        "queued request(s)", "the longest queue at a node had # request(s)"),
                 "How many requests of clients a node had not taken up, at most; those on their way count, too.");
     }
 

@@ -2,7 +2,9 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.subject.Family;
 
 /** Unlike the longest outage, the longest wait depends on no deadline. */
 public final class LongestWait extends AbstractMeasure {
@@ -10,6 +12,8 @@ public final class LongestWait extends AbstractMeasure {
         super(
                 "longest-wait",
                 "ms",
+                Family.NONE,
+                MeasureWording.amount("longest wait"),
                 "The longest time that one request waited, with or without an answer.");
     }
 

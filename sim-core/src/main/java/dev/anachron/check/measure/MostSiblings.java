@@ -3,9 +3,11 @@ package dev.anachron.check.measure;
 import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Violation;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
 
 import java.util.Comparator;
 
@@ -14,6 +16,9 @@ public final class MostSiblings extends AbstractMeasure {
     public MostSiblings() {
         super(
                 "siblings.max",
+                Family.NONE,
+                MeasureWording.count(
+                        "value(s) in one answer", "a read returned at most # value(s)"),
                 "The most values that a read returned at once, since the store could not say which was the newest.");
     }
 

@@ -3,9 +3,11 @@ package dev.anachron.check.measure;
 import dev.anachron.base.LogRequest;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Violation;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
 
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -17,8 +19,20 @@ import java.util.stream.Collectors;
  */
 public record OkFraction(boolean ofWorstKind) implements Measure {
     @Override
-    public String name() {
+    public String key() {
         return ofWorstKind ? "ok-fraction.min" : "ok-fraction";
+    }
+
+    @Override
+    public Family family() {
+        return Family.NONE;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return ofWorstKind
+                ? MeasureWording.amount("success rate of the worst kind of request")
+                : MeasureWording.amount("success rate", "# of requests succeeded");
     }
 
     @Override

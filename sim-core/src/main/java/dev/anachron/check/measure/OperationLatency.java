@@ -1,16 +1,16 @@
 package dev.anachron.check.measure;
 
-import dev.anachron.base.Digits;
-import dev.anachron.base.Lists;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measure;
-import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.spi.Spelling;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,8 +39,6 @@ public record OperationLatency(
 
     /** All latencies that a scenario can name. */
     public static final List<OperationLatency> EVERY = every();
-
-    private static final List<String> NAMES = Lists.map(EVERY, OperationLatency::name);
 
     /** The plain latencies, and the percentiles of answers. Every history has them. */
     public static final List<Measure> ALL = List.copyOf(EVERY.stream()
@@ -71,23 +69,53 @@ public record OperationLatency(
         return List.copyOf(all);
     }
 
-    /** The latency of this name, for whichever clients. */
-    public static Optional<OperationLatency> named(String name) {
-        int index = NAMES.indexOf(SelectedMeasure.wholeOf(name));
-        return index < 0 ? Optional.empty() : Optional.of(EVERY.get(index));
+    /** The percentile of all sent requests. */
+    public static OperationLatency plain(boolean reads, Percentile percentile) {
+        return new OperationLatency(reads, Among.PLAIN, percentile);
+    }
+
+    /** The latency that a subject measures, for whichever clients. */
+    public static Optional<OperationLatency> of(Subject subject) {
+        return subject.whole() instanceof OperationLatency latency
+                ? Optional.of(latency)
+                : Optional.empty();
     }
 
     @Override
-    public String name() {
+    public String key() {
         return "latency." + (reads ? "read." : "write.")
                 + (among == Among.PLAIN ? "" : Spelling.of(among) + ".")
                 + (percentile == null ? "mean" : percentile.text());
     }
 
     @Override
+    public Family family() {
+        return Family.LATENCY;
+    }
+
+    @Override
+    public MeasureWording words() {
+        String request = reads ? "read" : "write";
+        String statistic = percentile == null ? "mean" : percentile.adjective();
+        if (among != Among.PLAIN) {
+            String which = among == Among.OFFERED ? "sent and unsent" : Spelling.of(among);
+            return MeasureWording.amount(statistic + " latency of " + which + " " + request + "s");
+        }
+        String noun = statistic + " " + request + " latency";
+        if (percentile == null) {
+            return MeasureWording.amount(noun, request + "s took # on average");
+        } else if (percentile.equals(Percentile.P50)) {
+            return MeasureWording.amount(noun, "the median " + request + " took #");
+        } else if (percentile.equals(Percentile.MAX)) {
+            return MeasureWording.amount(noun, "the slowest " + request + " took #");
+        }
+        return MeasureWording.amount(noun);
+    }
+
+    @Override
     public String summary() {
         if (among == Among.SENT) {
-            return "The same as " + new OperationLatency(reads, Among.PLAIN, percentile).name()
+            return "The same as " + new OperationLatency(reads, Among.PLAIN, percentile).key()
                     + ".";
         }
         String which = percentile == null ? "The mean" : percentile.words();
@@ -139,11 +167,7 @@ public record OperationLatency(
         if (percentile == null) {
             return "mean";
         }
-        return switch (percentile.perMille()) {
-            case 500 -> "median";
-            case 1000 -> "maximum";
-            default -> "p" + Digits.plain(percentile.perMille() / 10.0, 1);
-        };
+        return percentile.equals(Percentile.MAX) ? "maximum" : percentile.adjective();
     }
 
     @Override

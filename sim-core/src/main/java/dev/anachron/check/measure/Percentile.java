@@ -1,5 +1,6 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 
 import java.util.stream.LongStream;
@@ -27,6 +28,15 @@ public record Percentile(int perMille) {
             return "max";
         }
         return "p" + (perMille % 10 == 0 ? perMille / 10 : perMille);
+    }
+
+    /** The word before a noun: {@code median}, {@code p99.9}, {@code greatest}. */
+    public String adjective() {
+        return switch (perMille) {
+            case 1000 -> "greatest";
+            case 500 -> "median";
+            default -> "p" + Digits.plain(perMille / 10.0, 1);
+        };
     }
 
     /** The percentile's name at the beginning of a sentence: {@code The 99th percentile}. */

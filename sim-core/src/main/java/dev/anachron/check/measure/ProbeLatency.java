@@ -3,6 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.Visibility;
 
 import java.util.List;
@@ -22,8 +24,19 @@ public record ProbeLatency(boolean reads, Percentile percentile) implements Meas
             new ProbeLatency(false, Percentile.P999));
 
     @Override
-    public String name() {
+    public String key() {
         return "probe." + (reads ? "read." : "write.") + percentile.text();
+    }
+
+    @Override
+    public Family family() {
+        return Family.NONE;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return MeasureWording.amount(
+                percentile.text() + " of the probe's " + (reads ? "read" : "write") + " latency");
     }
 
     @Override

@@ -4,7 +4,9 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.LoadCounts;
 
 /**
@@ -21,6 +23,8 @@ public final class QueueGrowth extends AbstractMeasure {
         super(
                 "queue-growth",
                 "/s",
+                Family.NONE,
+                MeasureWording.amount("queue growth"),
                 "By how many messages per second the queues of nodes or links grew, if they kept growing through the second half of the load; otherwise 0.");
     }
 

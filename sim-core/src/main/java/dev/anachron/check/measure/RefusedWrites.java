@@ -2,15 +2,20 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Violation;
 import dev.anachron.check.lock.UnacknowledgedWrites;
+import dev.anachron.subject.Family;
 
 /** The number of writes that fencing refused. */
 public final class RefusedWrites extends AbstractMeasure {
     public RefusedWrites() {
         super(
                 "refused-writes",
+                Family.NONE,
+                MeasureWording.count(
+                        "refused write(s)", "# write(s) (were) refused for an old token"),
                 "How many writes under a lock were refused because their fencing token was too old. A write counts once,"
                         + " and only if a refusal reached its client before the client gave up.");
     }

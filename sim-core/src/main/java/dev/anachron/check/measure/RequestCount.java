@@ -4,7 +4,9 @@ import dev.anachron.base.Digits;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.subject.Family;
 
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -43,9 +45,17 @@ public final class RequestCount extends AbstractMeasure implements ClientMeasure
     private final ToLongFunction<RequestAccount> count;
 
     private RequestCount(String word, String meaning, ToLongFunction<RequestAccount> count) {
-        super("requests." + word, "How many requests " + meaning + ".");
+        super(
+                "requests." + word,
+                Family.NONE,
+                wordsFor(word.replace('-', ' ')),
+                "How many requests " + meaning + ".");
         this.word = word;
         this.count = count;
+    }
+
+    private static MeasureWording wordsFor(String fate) {
+        return MeasureWording.count(fate + " request(s)", "# request(s) (were) " + fate);
     }
 
     /** {@code 800 offered, 356 skipped, 444 answered}. */

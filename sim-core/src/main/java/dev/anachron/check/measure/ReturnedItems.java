@@ -4,11 +4,14 @@ import dev.anachron.base.Command;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.check.lost.LastRead;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Gravity;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -18,14 +21,19 @@ import java.util.stream.Stream;
 
 /** The removed items that came back into carts. */
 public final class ReturnedItems extends AbstractMeasure implements CountedErrors {
-    public static final String NAME = "returned-items";
-
     public ReturnedItems() {
         super(
-                NAME,
+                "returned-items",
+                Family.NONE,
+                MeasureWording.count("returned item(s)", "# deleted item(s) came back"),
                 "How many items are in the last read of their set although their removal had been acknowledged"
                         + " before, and no client asked to add them again. Siblings count together, and an item counts once,"
                         + " however often it was removed.");
+    }
+
+    @Override
+    public Gravity gravity() {
+        return Gravity.WRONG_LAST_READ;
     }
 
     @Override

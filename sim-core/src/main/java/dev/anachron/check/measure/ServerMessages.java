@@ -3,8 +3,10 @@ package dev.anachron.check.measure;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.Violation;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
 import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.List;
@@ -16,6 +18,8 @@ public final class ServerMessages extends AbstractMeasure {
     public ServerMessages() {
         super(
                 "server-messages-per-operation",
+                Family.NONE,
+                MeasureWording.amount("server messages per operation"),
                 "How many messages nodes and services sent to each other until the last operation ended, for each invoked operation.");
     }
 

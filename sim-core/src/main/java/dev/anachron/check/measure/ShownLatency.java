@@ -2,22 +2,22 @@ package dev.anachron.check.measure;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.subject.Subject;
 
 import java.util.Optional;
 
 /** A latency as readers get it. If a percentile falls on a request without a result, readers get the time that it waited. */
 public record ShownLatency(OperationLatency measure, RequestAccount account, boolean atLeast) {
-    /** The latency of this name; empty if the measure is no latency, or has nothing to measure. */
-    public static Optional<ShownLatency> of(String name, Dossier run) {
-        return OperationLatency.named(name)
+    /** Empty if the subject is no latency, or has nothing to measure. */
+    public static Optional<ShownLatency> of(Subject subject, Dossier run) {
+        return OperationLatency.of(subject)
                 .map(latency -> new ShownLatency(
                         latency,
-                        RequestAccount.of(run, latency.reads(), SelectedMeasure.clientsOf(name)),
-                        latency.isLowerBound(run, SelectedMeasure.clientsOf(name))))
+                        RequestAccount.of(run, latency.reads(), subject.clients()),
+                        latency.isLowerBound(run, subject.clients())))
                 .filter(latency -> latency.counted().count() > 0);
     }
 

@@ -6,9 +6,11 @@ import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.lost.SetItems;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,8 +29,21 @@ public record StableLatency(int percent) implements Measure {
             .toArray();
 
     @Override
-    public String name() {
+    public String key() {
         return "stable-latency." + (percent == 0 ? "min" : percent == 100 ? "max" : "p" + percent);
+    }
+
+    @Override
+    public Family family() {
+        return Family.NONE;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return MeasureWording.amount(
+                percent == 0
+                        ? "stable latency.min"
+                        : new Percentile(10 * percent).adjective() + " stable latency");
     }
 
     @Override

@@ -5,17 +5,23 @@ import dev.anachron.base.Version;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.ErrorCount;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
+import dev.anachron.subject.Gravity;
+import dev.anachron.subject.Promise;
 
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,14 +30,30 @@ import java.util.stream.Collectors;
  * How many reads were stale: a newer write had been committed or acknowledged when they began. While a
  * committed write is not yet acknowledged, linearizability allows the older value.
  */
-public final class StaleReads extends AbstractMeasure implements ClientMeasure, AboutStaleReads {
+public final class StaleReads extends AbstractMeasure
+        implements ErrorCount, ClientMeasure, AboutStaleReads {
+    /** The clause of every measure of staleness whose value is zero. */
+    static final String NONE_STALE = "no read was stale";
+
     public StaleReads() {
         super(
                 "stale-reads",
+                Family.STALENESS,
+                MeasureWording.count("stale read(s)", "# read(s) (were) stale"),
                 "How many reads returned a value that had been overwritten before they began; overwritten"
                         + " means that a newer write was committed, or its client was told that it had been"
                         + " done. A write may be committed before that, so a stale read need not break"
                         + " linearizability.");
+    }
+
+    @Override
+    public Gravity gravity() {
+        return Gravity.STALE_READ;
+    }
+
+    @Override
+    public Optional<Promise> brokenByEach() {
+        return Optional.of(Promise.LINEARIZABLE);
     }
 
     @Override

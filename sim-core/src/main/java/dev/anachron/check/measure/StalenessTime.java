@@ -4,11 +4,13 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
+import dev.anachron.subject.Family;
 
 import java.util.List;
 
@@ -25,8 +27,21 @@ public record StalenessTime(Percentile percentile) implements ClientMeasure {
             new StalenessTime(Percentile.P99));
 
     @Override
-    public String name() {
+    public String key() {
         return "staleness." + percentile.text();
+    }
+
+    @Override
+    public Family family() {
+        return Family.STALENESS;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return (percentile.equals(Percentile.MAX)
+                        ? MeasureWording.amount("max staleness", "reads were stale by up to #")
+                        : MeasureWording.amount(percentile.adjective() + " staleness"))
+                .atZero(StaleReads.NONE_STALE);
     }
 
     @Override

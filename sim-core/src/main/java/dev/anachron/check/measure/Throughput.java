@@ -7,6 +7,8 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
+import dev.anachron.subject.Family;
 
 import java.util.function.Predicate;
 
@@ -16,6 +18,8 @@ public final class Throughput extends AbstractMeasure implements ClientMeasure {
         super(
                 "throughput",
                 "/s",
+                Family.NONE,
+                MeasureWording.amount("throughput"),
                 "How many operations succeeded per second while a workload of their clients ran.");
     }
 

@@ -4,6 +4,8 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
+import dev.anachron.subject.Family;
 
 /** The longest {@linkplain Outages outage} of one client. */
 public final class UnavailableFor extends AbstractMeasure {
@@ -11,6 +13,8 @@ public final class UnavailableFor extends AbstractMeasure {
         super(
                 "unavailable-for",
                 "ms",
+                Family.AVAILABILITY,
+                MeasureWording.amount("longest outage").atZero("there was no outage"),
                 "The longest outage: a time in which the requests of one client were missed, or no node was running."
                         + " It may concern only reads, only writes, one shard or some keys.");
     }

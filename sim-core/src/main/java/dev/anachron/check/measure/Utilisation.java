@@ -2,12 +2,24 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
+import dev.anachron.subject.Family;
 
 /** The share of the time in which the busiest processor, or the busiest disk, worked. */
 public record Utilisation(boolean disk) implements Measure {
     @Override
-    public String name() {
+    public String key() {
         return "utilisation." + part();
+    }
+
+    @Override
+    public Family family() {
+        return Family.NONE;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return MeasureWording.amount("utilisation of the busiest " + part());
     }
 
     private String part() {

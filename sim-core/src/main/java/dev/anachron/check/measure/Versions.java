@@ -2,12 +2,14 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.ProgramOrder;
 import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Violation;
 import dev.anachron.check.linearizability.Linearizable;
 import dev.anachron.check.staleness.Atomicity;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Family;
 
 import java.util.List;
 
@@ -19,6 +21,8 @@ public final class Versions extends AbstractMeasure {
     public Versions() {
         super(
                 "k",
+                Family.NONE,
+                MeasureWording.amount("k"),
                 "How many of the latest versions suffice for every read of a register to return one of"
                         + " them, in an order that respects real time: exact for 1, which is linearizable, and"
                         + " for 2; above that fewer may suffice. Registers count whose written values are"

@@ -3,8 +3,10 @@ package dev.anachron.check.measure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.MeasureWording;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
+import dev.anachron.subject.Family;
 
 import java.util.List;
 
@@ -23,8 +25,21 @@ public record WithinVersions(int versions) implements ClientMeasure, AboutStaleR
             new WithinVersions(10));
 
     @Override
-    public String name() {
+    public String key() {
         return "within-versions." + versions;
+    }
+
+    @Override
+    public Family family() {
+        return Family.NONE;
+    }
+
+    @Override
+    public MeasureWording words() {
+        return MeasureWording.amount(
+                versions == 1
+                        ? "share of fresh reads"
+                        : "share of reads of the latest " + versions + " versions");
     }
 
     @Override

@@ -2,12 +2,12 @@ package dev.anachron.check.measure;
 
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
-import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.RequestSeries.Misses;
 import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Measuring;
 import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import dev.anachron.check.order.dependency.Dependencies;
 import dev.anachron.check.order.dependency.UnansweredChanges;
 import dev.anachron.check.order.graph.Clocks;
 import dev.anachron.check.order.verdict.ConstrainingReads;
+import dev.anachron.subject.Promise;
 
 import java.util.function.Function;
 
@@ -20,8 +21,8 @@ import java.util.function.Function;
 public abstract class OrderChecker extends AbstractChecker {
     private final Asked requiredOrder;
 
-    protected OrderChecker(String name, Asked requiredOrder, String promise) {
-        super(name, promise);
+    protected OrderChecker(Promise promise, Asked requiredOrder, String definition) {
+        super(promise, definition);
         this.requiredOrder = requiredOrder;
     }
 

@@ -11,6 +11,7 @@ import dev.anachron.check.order.inference.ReadsOfGrowingObjects;
 import dev.anachron.check.order.verdict.ConstrainingReads;
 import dev.anachron.check.order.verdict.Testable;
 import dev.anachron.check.order.verdict.Witness;
+import dev.anachron.subject.Promise;
 
 /**
  * Consistent prefix (Terry and others, 1994; Terry, "Replicated data consistency explained through
@@ -24,7 +25,7 @@ import dev.anachron.check.order.verdict.Witness;
 public final class ConsistentPrefix extends OrderChecker {
     public ConsistentPrefix() {
         super(
-                "consistent-prefix",
+                Promise.CONSISTENT_PREFIX,
                 Asked.EXPLAINING,
                 "Every read returns what some beginning of one order of all changes gives.");
     }

@@ -9,6 +9,7 @@ import dev.anachron.check.register.RegisterWrites.Breach;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
+import dev.anachron.subject.Promise;
 
 import java.util.Collection;
 
@@ -19,8 +20,8 @@ public abstract class ReadsOfRegisters extends AbstractChecker {
             "This is a promise about registers, which are only read, written and deleted, and no"
                     + " object here is one.");
 
-    ReadsOfRegisters(String name, String promise) {
-        super(name, promise);
+    ReadsOfRegisters(Promise promise, String definition) {
+        super(promise, definition);
     }
 
     /** Whether the promise covers this read, so that its value must be checked. */

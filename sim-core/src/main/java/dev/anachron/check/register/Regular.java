@@ -1,6 +1,7 @@
 package dev.anachron.check.register;
 
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 
 /**
  * A regular register (Lamport, 1986), for several writers. A read returns the value of a concurrent
@@ -10,7 +11,7 @@ import dev.anachron.history.Operation;
 public final class Regular extends ReadsOfRegisters {
     public Regular() {
         super(
-                "regular",
+                Promise.REGULAR,
                 "A read of a register returns a value that was written meanwhile, or one that had not"
                         + " certainly been overwritten when it began.");
     }

@@ -1,6 +1,7 @@
 package dev.anachron.check.register;
 
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 
 /**
  * A safe register (Lamport, 1986), for several writers. A read that no write overlaps returns a
@@ -10,7 +11,7 @@ import dev.anachron.history.Operation;
 public final class Safe extends ReadsOfRegisters {
     public Safe() {
         super(
-                "safe",
+                Promise.SAFE,
                 "A read of a register that no write overlaps returns a value that had not certainly"
                         + " been overwritten when it began.");
     }

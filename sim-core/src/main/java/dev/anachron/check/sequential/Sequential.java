@@ -16,6 +16,7 @@ import dev.anachron.check.order.inference.Saturation;
 import dev.anachron.check.order.verdict.ConstrainingReads;
 import dev.anachron.check.order.verdict.Testable;
 import dev.anachron.check.order.verdict.Witness;
+import dev.anachron.subject.Promise;
 
 /**
  * Sequential consistency (Lamport, "How to make a multiprocessor computer that correctly executes
@@ -43,7 +44,7 @@ public final class Sequential extends OrderChecker {
      */
     public Sequential(long budget) {
         super(
-                "sequential",
+                Promise.SEQUENTIAL,
                 Asked.ANY,
                 "All operations fit one order that keeps that of every client.");
         this.budget = budget;

@@ -3,6 +3,7 @@ package dev.anachron.check.session;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
+import dev.anachron.subject.Promise;
 
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -21,7 +22,7 @@ public final class MonotonicReads extends AbstractChecker {
 
     public MonotonicReads() {
         super(
-                "monotonic-reads",
+                Promise.MONOTONIC_READS,
                 "A client never reads an older version of an object than it has read before.");
     }
 

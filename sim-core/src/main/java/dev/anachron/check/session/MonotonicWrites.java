@@ -20,6 +20,7 @@ import dev.anachron.check.order.verdict.Testable;
 import dev.anachron.check.order.verdict.Witness;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
+import dev.anachron.subject.Promise;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ public final class MonotonicWrites extends OrderChecker {
 
     private MonotonicWrites(long budget) {
         super(
-                "monotonic-writes",
+                Promise.MONOTONIC_WRITES,
                 Asked.STORED,
                 "The changes of a client take effect in the order in which it made them, and none"
                         + " is seen without the earlier ones.");

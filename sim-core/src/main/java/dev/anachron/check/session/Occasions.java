@@ -6,6 +6,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.order.dependency.Dependencies;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -16,12 +17,12 @@ import java.util.function.Predicate;
  * by a read of the same object.
  */
 public final class Occasions {
-    private static final List<String> MODELS_NEEDING_REREAD =
-            List.of("sequential", "causal", "causal-convergence", "pram");
-    private static final List<String> MODELS_NEEDING_TWO_CHANGES =
-            List.of("monotonic-writes", "consistent-prefix");
-    private static final List<String> MODELS_NEEDING_READ_AND_WRITE =
-            List.of("read-your-writes", "writes-follow-reads");
+    private static final List<Promise> MODELS_NEEDING_REREAD =
+            List.of(Promise.SEQUENTIAL, Promise.CAUSAL, Promise.CAUSAL_CONVERGENCE, Promise.PRAM);
+    private static final List<Promise> MODELS_NEEDING_TWO_CHANGES =
+            List.of(Promise.MONOTONIC_WRITES, Promise.CONSISTENT_PREFIX);
+    private static final List<Promise> MODELS_NEEDING_READ_AND_WRITE =
+            List.of(Promise.READ_YOUR_WRITES, Promise.WRITES_FOLLOW_READS);
 
     private static final Dossier.Question<Boolean> HAS_READING_WRITER =
             run -> run.byClient().values().stream().anyMatch(Occasions::readsAndWrites);
@@ -36,22 +37,22 @@ public final class Occasions {
     private Occasions() {}
 
     /** Whether this class knows the occasions of a model. */
-    public static boolean areKnown(String model) {
+    public static boolean areKnown(Promise model) {
         return MODELS_NEEDING_REREAD.contains(model)
                 || MODELS_NEEDING_TWO_CHANGES.contains(model)
                 || MODELS_NEEDING_READ_AND_WRITE.contains(model)
-                || model.equals("monotonic-reads");
+                || model.equals(Promise.MONOTONIC_READS);
     }
 
     /** Whether the model's own checker is certain to agree with {@link #exist}, so that it need not run. */
-    public static boolean areCertain(String model, Dossier run) {
+    public static boolean areCertain(Promise model, Dossier run) {
         return areKnown(model)
                 && run.answer(HAS_ONLY_READS_AND_WRITES)
                 && (lacksReadingWriter(model, run) || exist(model, run));
     }
 
     /** Whether the model needs a client that both reads and writes, and the history has none. */
-    private static boolean lacksReadingWriter(String model, Dossier run) {
+    private static boolean lacksReadingWriter(Promise model, Dossier run) {
         return MODELS_NEEDING_READ_AND_WRITE.contains(model)
                 && run.answer(HAS_ONLY_READS_AND_WRITES)
                 && !run.answer(HAS_READING_WRITER);
@@ -67,7 +68,7 @@ public final class Occasions {
     }
 
     /** Whether the history has an occasion for this model. */
-    public static boolean exist(String model, Dossier run) {
+    public static boolean exist(Promise model, Dossier run) {
         if (lacksReadingWriter(model, run)) {
             return false; // the search below would pass over the whole history
         }
@@ -79,9 +80,10 @@ public final class Occasions {
         Predicate<Operation> readOfValue =
                 read.and(operation -> !operation.value().equals(Value.NIL));
         return switch (model) {
-            case "read-your-writes" -> TestedGuarantees.follows(history, change, read, true);
-            case "monotonic-reads" -> TestedGuarantees.follows(history, readOfValue, read, true);
-            case "writes-follow-reads" ->
+            case Promise.READ_YOUR_WRITES -> TestedGuarantees.follows(history, change, read, true);
+            case Promise.MONOTONIC_READS ->
+                TestedGuarantees.follows(history, readOfValue, read, true);
+            case Promise.WRITES_FOLLOW_READS ->
                 TestedGuarantees.follows(history, readOfValue, change, false);
             default ->
                 MODELS_NEEDING_TWO_CHANGES.contains(model)

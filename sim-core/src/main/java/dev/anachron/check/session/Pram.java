@@ -11,6 +11,7 @@ import dev.anachron.check.order.inference.Views;
 import dev.anachron.check.order.verdict.ConstrainingReads;
 import dev.anachron.check.order.verdict.Testable;
 import dev.anachron.check.order.verdict.Witness;
+import dev.anachron.subject.Promise;
 
 /**
  * Pipelined RAM (Lipton and Sandberg, "PRAM: a scalable shared memory", 1988), also called FIFO:
@@ -21,7 +22,7 @@ import dev.anachron.check.order.verdict.Witness;
 public final class Pram extends OrderChecker {
     public Pram() {
         super(
-                "pram",
+                Promise.PRAM,
                 Asked.ANY,
                 "Every client sees the changes of each client in the order in which that one made them.");
     }

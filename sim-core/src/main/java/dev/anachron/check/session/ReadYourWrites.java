@@ -7,6 +7,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.dependency.Dependencies;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 
 /**
  * Read your writes (Terry and others, 1994): after a client's write was acknowledged, its reads
@@ -15,7 +16,7 @@ import dev.anachron.history.Operation;
 public final class ReadYourWrites extends AbstractChecker {
     public ReadYourWrites() {
         super(
-                "read-your-writes",
+                Promise.READ_YOUR_WRITES,
                 "A client never reads an older version of an object than it has written itself.");
     }
 

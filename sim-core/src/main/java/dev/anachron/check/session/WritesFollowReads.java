@@ -13,6 +13,7 @@ import dev.anachron.check.order.predecessor.PredecessorRule;
 import dev.anachron.check.order.predecessor.Propagation;
 import dev.anachron.check.order.verdict.ConstrainingReads;
 import dev.anachron.check.order.verdict.Witness;
+import dev.anachron.subject.Promise;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +124,7 @@ public final class WritesFollowReads extends OrderChecker {
 
     private WritesFollowReads(long budget) {
         super(
-                "writes-follow-reads",
+                Promise.WRITES_FOLLOW_READS,
                 Asked.STORED,
                 "A change takes effect after everything that its client had read before, and is"
                         + " never seen without it.");

@@ -1,6 +1,5 @@
 package dev.anachron.check.staleness;
 
-import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -10,6 +9,7 @@ import dev.anachron.check.observed.ObservedRead;
 import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Measuring;
 
 import java.util.ArrayList;
 import java.util.Collections;

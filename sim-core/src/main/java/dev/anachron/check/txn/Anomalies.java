@@ -40,7 +40,7 @@ final class Anomalies {
     boolean breakAny(LevelMap map) {
         return map.levels().stream()
                 .anyMatch(level ->
-                        found.keySet().stream().anyMatch(kind -> kind.violates(level.name())));
+                        found.keySet().stream().anyMatch(kind -> kind.violates(level.promise())));
     }
 
     /** The anomalies, in the order of {@link Phenomenon}. */

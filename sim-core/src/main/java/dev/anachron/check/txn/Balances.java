@@ -18,12 +18,11 @@ import org.jspecify.annotations.Nullable;
  * all accounts shows the same total, and no balance is below zero.
  */
 public final class Balances {
-    /** The names of the two promises. */
-    public static final String TOTAL = "constant-total";
 
-    public static final String COVERED = "no-overdraft";
+    public static final String TOTAL_DEFINITION =
+            "Every read of all accounts shows the same total.";
 
-    public static final String TOTAL_PROMISE = "Every read of all accounts shows the same total.";
+    public static final String COVERED_DEFINITION = "No account holds less than nothing.";
 
     private static final int NONE = -1;
     /** The text of a missing balance. */

@@ -16,6 +16,7 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.FinalState;
+import dev.anachron.subject.Promise;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,10 +36,13 @@ public final class BankChecker extends AbstractChecker {
     /** Both promises. */
     public static final List<Checker> ALL = List.of(
             new BankChecker(
-                    Balances.TOTAL, Balances.TOTAL_PROMISE, Balances::total, BankChecker::audits),
+                    Promise.CONSTANT_TOTAL,
+                    Balances.TOTAL_DEFINITION,
+                    Balances::total,
+                    BankChecker::audits),
             new BankChecker(
-                    Balances.COVERED,
-                    "No account holds less than nothing.",
+                    Promise.NO_OVERDRAFT,
+                    Balances.COVERED_DEFINITION,
                     Balances::covered,
                     BankChecker::reads));
 
@@ -55,11 +59,11 @@ public final class BankChecker extends AbstractChecker {
     private final Function<Dossier, List<Operation>> selectReads;
 
     private BankChecker(
-            String name,
-            String promise,
+            Promise promise,
+            String definition,
             Function<Balances, Verdict> judgement,
             Function<Dossier, List<Operation>> selectReads) {
-        super(name, promise);
+        super(promise, definition);
         this.selectReads = selectReads;
         this.judgement = judgement;
     }
@@ -107,7 +111,7 @@ public final class BankChecker extends AbstractChecker {
         Balances balances = new Balances(balances(all, initialBalance(run)), false);
         Verdict verdict = IsolationChecker.placed(judgement.apply(balances), all::get);
         List<Evidence> reads = verdict.evidence();
-        boolean wrong = name().equals(Balances.TOTAL) && verdict.status() == Status.INVALID;
+        boolean wrong = promise() == Promise.CONSTANT_TOTAL && verdict.status() == Status.INVALID;
         return ProofRoles.marked(
                 wrong
                         ? explained(run, verdict.reason(), reads.getLast())

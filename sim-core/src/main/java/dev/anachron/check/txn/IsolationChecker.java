@@ -8,6 +8,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,15 +19,15 @@ import java.util.function.IntFunction;
 public final class IsolationChecker implements Checker {
     /** The usual levels, from the strongest to the weakest. */
     public static final List<Checker> ALL = Lists.map(
-            Isolation.USUAL.levels(), level -> (Checker) new IsolationChecker(level.name()));
+            Isolation.USUAL.levels(), level -> (Checker) new IsolationChecker(level.promise()));
 
     private static final Verdict NONE =
             Verdict.unknown("This is a promise about transactions, and there were none.");
 
     /** All levels are judged together, since one decides about others. */
-    private static final Question<Map<String, Verdict>> VERDICTS = run -> {
+    private static final Question<Map<Promise, Verdict>> VERDICTS = run -> {
         Recorded recorded = Recorded.of(run);
-        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        Map<Promise, Verdict> verdicts = new LinkedHashMap<>();
         IsolationJudge.judge(
                         recorded.transactions(),
                         List.of(),
@@ -38,9 +39,9 @@ public final class IsolationChecker implements Checker {
         return verdicts;
     };
 
-    private final String level;
+    private final Promise level;
 
-    private IsolationChecker(String level) {
+    private IsolationChecker(Promise level) {
         this.level = level;
     }
 
@@ -50,14 +51,13 @@ public final class IsolationChecker implements Checker {
     }
 
     @Override
-    public String name() {
+    public Promise promise() {
         return level;
     }
 
     @Override
-    public String promise() {
-        Isolation isolation = Isolation.of(level);
-        return isolation == null ? "" : isolation.promise();
+    public String definition() {
+        return Isolation.of(level).definition();
     }
 
     /** Judges all shards together, since a transaction may span several. */

@@ -6,6 +6,7 @@ import dev.anachron.check.lattice.Level;
 import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.txn.Isolation.Forbids;
 import dev.anachron.check.txn.Isolation.Time;
+import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -37,11 +38,11 @@ public final class IsolationJudge {
     private final Anomalies anomalies = new Anomalies();
     private final ValueWriters writers;
     private final AnomalyText story;
-    private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
+    private final Map<Promise, Verdict> verdicts = new LinkedHashMap<>();
     /** By level, the verdicts of the search for an order of writes. */
-    private final Map<String, Verdict> searchVerdicts = new LinkedHashMap<>();
+    private final Map<Promise, Verdict> searchVerdicts = new LinkedHashMap<>();
     /** Levels that the components alone show to be satisfied. */
-    private List<String> satisfied = List.of();
+    private List<Promise> satisfied = List.of();
 
     private @Nullable VersionChain versions;
     private @Nullable ReadSources reads;
@@ -63,40 +64,42 @@ public final class IsolationJudge {
     /**
      * Judges a history.
      *
-     * @param levels the names of the levels; the usual ones if empty
+     * @param levels the levels to judge; the usual ones if empty
      */
-    public static Map<String, Verdict> judge(Transactions txns, List<String> levels, long budget) {
+    public static Map<Promise, Verdict> judge(
+            Transactions txns, List<Promise> levels, long budget) {
         TransactionNumbers numbers = new TransactionNumbers();
         return judge(txns, levels, budget, numbers::of);
     }
 
     /** Judges a history whose transactions get these numbers in verdicts. */
-    static Map<String, Verdict> judge(
-            Transactions txns, List<String> levels, long budget, IntUnaryOperator numbers) {
-        Set<String> wanted = new TreeSet<>(levels);
+    static Map<Promise, Verdict> judge(
+            Transactions txns, List<Promise> levels, long budget, IntUnaryOperator numbers) {
+        Set<Promise> wanted = new TreeSet<>(levels);
         LevelMap map = Isolation.USUAL;
         if (!levels.isEmpty()) {
-            levels.forEach(name -> Isolation.MAP.implied(name).stream()
+            levels.forEach(promise -> Isolation.MAP.implied(promise).stream()
                     .filter(Isolation.USUAL::has)
                     .forEach(wanted::add));
-            levels.forEach(name -> wanted.addAll(strongerLevels(name)));
+            levels.forEach(promise -> wanted.addAll(strongerLevels(promise)));
             map = Isolation.MAP.of(wanted);
         }
-        Map<String, Verdict> all = withoutGuesses(txns, map, budget, numbers);
-        Map<String, Verdict> asked = new LinkedHashMap<>();
+        Map<Promise, Verdict> all = withoutGuesses(txns, map, budget, numbers);
+        Map<Promise, Verdict> asked = new LinkedHashMap<>();
         map.levels().stream()
-                .map(Level::name)
-                .filter(name -> levels.isEmpty() || levels.contains(name))
-                .forEach(name -> asked.put(
-                        name,
-                        unknownWithoutTimes(name, txns, Objects.requireNonNull(all.get(name)))));
+                .map(Level::promise)
+                .filter(promise -> levels.isEmpty() || levels.contains(promise))
+                .forEach(promise -> asked.put(
+                        promise,
+                        unknownWithoutTimes(
+                                promise, txns, Objects.requireNonNull(all.get(promise)))));
         return asked;
     }
 
     /** A guessed writer can show that a level holds. It cannot show a violation, since another guess might have none. */
-    private static Map<String, Verdict> withoutGuesses(
+    private static Map<Promise, Verdict> withoutGuesses(
             Transactions txns, LevelMap map, long budget, IntUnaryOperator numbers) {
-        Map<String, Verdict> all = new IsolationJudge(txns, budget, numbers).judge(map);
+        Map<Promise, Verdict> all = new IsolationJudge(txns, budget, numbers).judge(map);
         if (txns.guessed().isEmpty()
                 || all.values().stream().noneMatch(verdict -> verdict.status() == Status.INVALID)) {
             return all;
@@ -116,20 +119,20 @@ public final class IsolationJudge {
     }
 
     /** The usual levels that imply this one, if it needs a search. Their extra edges of time and sessions often make that search quicker. */
-    private static List<String> strongerLevels(String name) {
-        Isolation level = levelNamed(name);
+    private static List<Promise> strongerLevels(Promise promise) {
+        Isolation level = Isolation.of(promise);
         return CommitOrder.decides(level) || level.forbids() == Forbids.CHAINS
                 ? List.of()
                 : Isolation.USUAL.levels().stream()
-                        .map(Level::name)
-                        .filter(other -> Isolation.MAP.implied(other).contains(name))
+                        .map(Level::promise)
+                        .filter(other -> Isolation.MAP.implied(other).contains(promise))
                         .toList();
     }
 
     /** Without times, a level that demands the order of real time can be violated, but not be shown to hold. */
-    private static Verdict unknownWithoutTimes(String level, Transactions txns, Verdict verdict) {
+    private static Verdict unknownWithoutTimes(Promise level, Transactions txns, Verdict verdict) {
         return txns.timed()
-                        || levelNamed(level).time() != Time.REAL
+                        || Isolation.of(level).time() != Time.REAL
                         || verdict.status() != Status.VALID
                 ? verdict
                 : Verdict.unknown("The history does not say which transactions returned before"
@@ -157,7 +160,7 @@ public final class IsolationJudge {
                 + lines + ": a read of that does not say which of them it saw.";
     }
 
-    private Map<String, Verdict> judge(LevelMap map) {
+    private Map<Promise, Verdict> judge(LevelMap map) {
         if (writers.repeated() != ValueWriters.NONE) {
             return judgeWithoutRepeats(map);
         }
@@ -174,17 +177,17 @@ public final class IsolationJudge {
                 search.beginWith(versions, ordering);
             }
         } else {
-            String held = settle(search, map);
+            Promise held = settle(search, map);
             satisfied = held == null ? satisfiedLevels(search.ordering(), map) : List.of(held);
         }
         List<Level> weakestFirst = new ArrayList<>(map.levels());
         Collections.reverse(weakestFirst);
         for (Level level : weakestFirst) {
-            Verdict verdict = judge(levelNamed(level.name()), map);
-            verdicts.put(level.name(), verdict);
+            Verdict verdict = judge(Isolation.of(level.promise()), map);
+            verdicts.put(level.promise(), verdict);
             if (verdict.status() == Status.VALID) {
                 // The search for a weaker level may have given up.
-                map.implied(level.name())
+                map.implied(level.promise())
                         .forEach(weaker -> verdicts.computeIfPresent(
                                 weaker,
                                 (_, ownVerdict) -> ownVerdict.status() == Status.UNKNOWN
@@ -200,7 +203,7 @@ public final class IsolationJudge {
     }
 
     /** Judges without the keys of values that were written twice. A violation on the other keys remains one. */
-    private Map<String, Verdict> judgeWithoutRepeats(LevelMap map) {
+    private Map<Promise, Verdict> judgeWithoutRepeats(LevelMap map) {
         Verdict doubt = Verdict.unknown(repeatedValueText(writers.repeated()));
         boolean read = IntStream.range(0, txns.operations())
                 .anyMatch(i -> !txns.writes(i)
@@ -219,58 +222,50 @@ public final class IsolationJudge {
      *
      * @return the strongest level that holds; null if none was found
      */
-    private @Nullable String settle(OrderSearch search, LevelMap map) {
+    private @Nullable Promise settle(OrderSearch search, LevelMap map) {
         if (anomalies.breakAny(map)) {
             return null;
         }
         for (Level level : map.levels()) {
-            Isolation isolation = levelNamed(level.name());
+            Isolation isolation = Isolation.of(level.promise());
             if (!Ordering.searches(isolation.forbids()) || search.decides(isolation)) {
                 Verdict verdict = search.judge(isolation);
                 if (verdict == null) {
-                    return level.name();
+                    return level.promise();
                 }
-                searchVerdicts.put(level.name(), verdict);
+                searchVerdicts.put(level.promise(), verdict);
             }
         }
         return null;
     }
 
     /** The levels that the components of the graph alone show to be satisfied. */
-    private static List<String> satisfiedLevels(Ordering ordering, LevelMap map) {
+    private static List<Promise> satisfiedLevels(Ordering ordering, LevelMap map) {
         return map.levels().stream()
-                .map(level -> levelNamed(level.name()))
+                .map(level -> Isolation.of(level.promise()))
                 .filter(ordering::free)
-                .map(Isolation::name)
+                .map(Isolation::promise)
                 .toList();
     }
 
-    private static Isolation levelNamed(String name) {
-        Isolation level = Isolation.of(name);
-        if (level == null) {
-            throw new IllegalArgumentException("no level is called " + name);
-        }
-        return level;
-    }
-
     private Verdict judge(Isolation level, LevelMap map) {
-        String name = level.name();
+        Promise promise = level.promise();
         for (Anomaly anomaly : anomalies.all()) {
-            if (anomaly.what().breaks().contains(name)) {
+            if (anomaly.what().breaks().contains(promise)) {
                 return story.of(anomaly);
             }
         }
-        Optional<String> broken = map.brokenBelow(verdicts, name);
+        Optional<Promise> broken = map.brokenBelow(verdicts, promise);
         if (broken.isPresent()) {
             Verdict cause = Objects.requireNonNull(verdicts.get(broken.get()));
-            Verdict ownVerdict = searchVerdicts.get(name);
+            Verdict ownVerdict = searchVerdicts.get(promise);
             if (ownVerdict != null && isShorter(ownVerdict, cause)) {
                 return ownVerdict;
             }
             return LevelMap.includesBroken(broken.get(), cause);
         }
         boolean follows = satisfied.stream()
-                .anyMatch(other -> other.equals(name) || map.implied(other).contains(name));
+                .anyMatch(other -> other.equals(promise) || map.implied(other).contains(promise));
         if (follows) {
             return kept(level);
         }
@@ -284,8 +279,9 @@ public final class IsolationJudge {
                             + " steps; --budget gives it more.")
                     : shortest(level, cycle, Objects.requireNonNull(ordering));
         }
-        Verdict verdict =
-                searchVerdicts.containsKey(name) ? searchVerdicts.get(name) : search.judge(level);
+        Verdict verdict = searchVerdicts.containsKey(promise)
+                ? searchVerdicts.get(promise)
+                : search.judge(level);
         return verdict == null ? kept(level) : verdict;
     }
 
@@ -348,7 +344,7 @@ public final class IsolationJudge {
             return Verdict.valid("There is no forbidden cycle.");
         }
         return Objects.requireNonNull(reads).afterOwnWrite()
-                        && Phenomenon.INTERNAL.violates(level.name())
+                        && Phenomenon.INTERNAL.violates(level.promise())
                 ? Verdict.valid("Every transaction read its own writes.")
                 : Verdict.untested(
                         "No transaction read, missed or overwrote anything of another one.");

@@ -5,6 +5,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.txn.Isolation.Forbids;
 import dev.anachron.check.txn.Isolation.Time;
+import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class OrderSearch {
     // Levels that need no search. Their orders of writes are good starting points.
-    private static final String CAUSAL = "strong-session-transactional-causal";
-    private static final String ATOMIC = "strong-session-read-atomic";
+    private static final Promise CAUSAL = Promise.STRONG_SESSION_TRANSACTIONAL_CAUSAL;
+    private static final Promise ATOMIC = Promise.STRONG_SESSION_READ_ATOMIC;
 
     /** Up to this many transactions are examined at once, in the hope that others do not matter. */
     static final int FEW = 60;
@@ -45,7 +46,7 @@ final class OrderSearch {
 
     private final long budget;
     /** By name, the levels that were decided without a search. */
-    private final Map<String, CommitOrder> decided = new TreeMap<>();
+    private final Map<Promise, CommitOrder> decided = new TreeMap<>();
 
     /** Whether the search without stale readers was tried, and whether it or the store supplied an order worth keeping. */
     private boolean triedWithoutStale;
@@ -114,8 +115,8 @@ final class OrderSearch {
 
     /** If nothing tells when transactions ran: an order that explains what each of them had seen. */
     private int[] commitOrder(int[] otherwise) {
-        for (String name : map.has(CAUSAL) ? List.of(CAUSAL, ATOMIC) : List.of(ATOMIC)) {
-            CommitOrder order = decided(name);
+        for (Promise level : map.has(CAUSAL) ? List.of(CAUSAL, ATOMIC) : List.of(ATOMIC)) {
+            CommitOrder order = decided(level);
             if (order.holds()) {
                 return order.chain();
             }
@@ -123,11 +124,9 @@ final class OrderSearch {
         return otherwise;
     }
 
-    private CommitOrder decided(String level) {
+    private CommitOrder decided(Promise level) {
         return decided.computeIfAbsent(
-                level,
-                name -> new CommitOrder(
-                        txns, writers, known, reads, Objects.requireNonNull(Isolation.of(name))));
+                level, _ -> new CommitOrder(txns, writers, known, reads, Isolation.of(level)));
     }
 
     /** Whether any transaction read, missed or overwrote something of another one. */
@@ -149,7 +148,7 @@ final class OrderSearch {
         if (level.forbids() == Forbids.CHAINS
                 && level.time() == Time.NONE
                 && !writers.severalVersions()
-                && decide(Objects.requireNonNull(Isolation.of(CAUSAL))) == null) {
+                && decide(Isolation.of(CAUSAL)) == null) {
             return null;
         }
         VersionChain before = arranged();
@@ -182,8 +181,7 @@ final class OrderSearch {
         AnomalyText unnumbered = new AnomalyText(fewer, itsWriters, _ -> 0);
         OrderSearch search =
                 new OrderSearch(fewer, itsWriters, itsReads, versions, unnumbered, map, budget);
-        Verdict violation =
-                search.find(Objects.requireNonNull(Isolation.of("strict-serializable")));
+        Verdict violation = search.find(Isolation.of(Promise.STRICT_SERIALIZABLE));
         return new StaleReaders.Strict(violation, search.arranged());
     }
 
@@ -193,7 +191,7 @@ final class OrderSearch {
     }
 
     private @Nullable Verdict decide(Isolation level) {
-        CommitOrder order = decided(level.name());
+        CommitOrder order = decided(level.promise());
         if (order.holds()) {
             if (!hasGoodOrder) {
                 arrange(order.chain());

@@ -110,7 +110,7 @@ public final class Explanation {
             case Violation.Plain plain -> ofPlain(plain, run, story);
             case Violation.Exceeded exceeded ->
                 throw new IllegalArgumentException(
-                        "A story needs an example of " + exceeded.measure());
+                        "A story needs an example of " + exceeded.subject().key());
         };
     }
 

@@ -50,7 +50,7 @@ class GuardTest {
             breaches.add(
                     breach == null
                             ? ""
-                            : breach.promise() + ": " + breach.verdict().reason());
+                            : breach.promise().key() + ": " + breach.verdict().reason());
         }
         return breaches;
     }

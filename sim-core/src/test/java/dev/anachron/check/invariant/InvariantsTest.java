@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InvariantsTest {
     private static Verdict check(String name, String trace) {
         Checker checker = Checkers.GENERAL.stream()
-                .filter(c -> c.name().equals(name))
+                .filter(c -> c.promise().key().equals(name))
                 .findFirst()
                 .orElseThrow();
         return checker.check(

@@ -7,6 +7,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.Objects;
@@ -43,8 +44,8 @@ class UnsavedSnapshotTest {
 
         Guard.Breach breach = guard.see(new Noted(6, FOLLOWER, new Fact.Role("leader", 2)));
 
-        assertThat(breach == null ? null : breach.promise()).isEqualTo(finding);
-        assertThat(Objects.requireNonNull(guard.verdicts().get("leader-completeness"))
+        assertThat(breach == null ? null : breach.promise().key()).isEqualTo(finding);
+        assertThat(Objects.requireNonNull(guard.verdicts().get(Promise.LEADER_COMPLETENESS))
                         .status())
                 .isEqualTo(completeness);
     }

@@ -20,6 +20,7 @@ import dev.anachron.check.order.verdict.ConstrainingReads;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,18 +46,18 @@ class ClosureTest {
     void noVerdictContradictsAnother(@ForAll long seed) {
         RandomStream random = RandomStream.root(seed);
         List<Operation> operations = draw(random, 3 + random.nextInt(10), 3, random.chance(0.5));
-        Map<String, Verdict> verdicts =
+        Map<Promise, Verdict> verdicts =
                 CheckerRunner.judge(ALONE, new Dossier(new History(operations), NO_TRACE));
         for (Level level : Lattice.LEVELS) {
-            for (String weaker : Lattice.implied(level.name())) {
-                Status strong =
-                        verdicts.getOrDefault(level.name(), Verdict.unknown("")).status();
+            for (Promise weaker : Lattice.implied(level.promise())) {
+                Status strong = verdicts.getOrDefault(level.promise(), Verdict.unknown(""))
+                        .status();
                 Status weak = verdicts.getOrDefault(weaker, Verdict.unknown("")).status();
                 boolean fits = strong != Status.VALID
                         || !verdicts.containsKey(weaker)
                         || weak == Status.VALID;
                 assertThat(fits)
-                        .as(() -> level.name() + " " + weaker + text(operations))
+                        .as(() -> level.promise().key() + " " + weaker.key() + text(operations))
                         .isTrue();
             }
         }
@@ -76,9 +77,11 @@ class ClosureTest {
             } else {
                 certain++;
                 assertThat(status)
-                        .as(() -> checker.name() + text(operations))
+                        .as(() -> checker.promise().key() + text(operations))
                         .isEqualTo(
-                                definitions.holds(checker.name()) ? Status.VALID : Status.INVALID);
+                                definitions.holds(checker.promise())
+                                        ? Status.VALID
+                                        : Status.INVALID);
             }
         }
     }
@@ -108,10 +111,10 @@ class ClosureTest {
         RandomStream random = RandomStream.root(seed);
         List<Operation> operations = draw(random, 3 + random.nextInt(8), 2, random.chance(0.5));
         Dossier run = Dossier.of(new History(operations));
-        Map<String, Verdict> brief = CheckerRunner.judge(Checkers.GENERAL, run, List.of());
+        Map<Promise, Verdict> brief = CheckerRunner.judge(Checkers.GENERAL, run, List.of());
         CheckerRunner.judge(Checkers.GENERAL, run)
-                .forEach((checker, verdict) -> assertThat(brief.get(checker))
-                        .as(() -> checker + text(operations))
+                .forEach((model, verdict) -> assertThat(brief.get(model))
+                        .as(() -> model.key() + text(operations))
                         .extracting(Verdict::status)
                         .isEqualTo(verdict.status()));
     }

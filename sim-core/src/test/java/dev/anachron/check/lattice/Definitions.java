@@ -7,6 +7,7 @@ import dev.anachron.check.SingleCopy;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ final class Definitions {
     }
 
     /** Whether some choice of what happened, and of who read whose change, keeps the promise. */
-    boolean holds(String model) {
+    boolean holds(Promise model) {
         for (int chosen = 0; chosen < 1 << size; chosen++) {
             happened = new boolean[size];
             boolean fits = true;
@@ -59,7 +60,7 @@ final class Definitions {
         return false;
     }
 
-    private boolean withSources(String model, int from) {
+    private boolean withSources(Promise model, int from) {
         if (from == size) {
             return keeps(model);
         }
@@ -184,7 +185,7 @@ final class Definitions {
         return all.get(i).precedesInSession(all.get(j));
     }
 
-    private boolean keeps(String model) {
+    private boolean keeps(Promise model) {
         if (Lattice.SESSION_GUARANTEES.contains(model)
                 && !everyRead(
                         i -> !opaque(i),
@@ -192,15 +193,17 @@ final class Definitions {
             return false;
         }
         return switch (model) {
-            case "sequential" -> row(members(i -> true), sessions(), i -> true);
-            case "causal" -> causal();
-            case "causal-convergence" ->
-                convergent() && keeps("monotonic-writes") && keeps("writes-follow-reads");
-            case "pram" -> everySession(client -> sessions(), i -> true);
-            case "writes-follow-reads" -> orderedAndPropagated(readThenWritten());
-            case "monotonic-writes" ->
+            case SEQUENTIAL -> row(members(i -> true), sessions(), i -> true);
+            case CAUSAL -> causal();
+            case CAUSAL_CONVERGENCE ->
+                convergent()
+                        && keeps(Promise.MONOTONIC_WRITES)
+                        && keeps(Promise.WRITES_FOLLOW_READS);
+            case PRAM -> everySession(client -> sessions(), i -> true);
+            case WRITES_FOLLOW_READS -> orderedAndPropagated(readThenWritten());
+            case MONOTONIC_WRITES ->
                 orderedAndPropagated(pairs((i, j) -> changes(i) && changes(j)));
-            case "monotonic-reads" ->
+            case MONOTONIC_READS ->
                 everySession(
                                 client -> pairs((i, j) -> (of(i, client)
                                                 && all.get(i).isRead()
@@ -209,7 +212,7 @@ final class Definitions {
                                         || overwrites(i, j)),
                                 this::readsInRow)
                         && everyRead(i -> !readsInRow(i), this::includesEarlierReads);
-            case "read-your-writes" ->
+            case READ_YOUR_WRITES ->
                 everySession(
                                 client -> pairs((i, j) -> (of(i, client)
                                                 && changes(i)
@@ -218,9 +221,9 @@ final class Definitions {
                                         || overwrites(i, j)),
                                 this::readsRegister)
                         && everyRead(i -> !readsRegister(i), this::includesOwnChanges);
-            case "consistent-prefix" ->
+            case CONSISTENT_PREFIX ->
                 row(members(i -> true), pairs((i, j) -> changes(i) && changes(j)), this::reads);
-            default -> throw new IllegalArgumentException(model);
+            default -> throw new IllegalArgumentException(model.key());
         };
     }
 

@@ -15,6 +15,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Brief;
 import dev.anachron.testing.SampleSize;
 import dev.anachron.trace.Trace;
@@ -52,24 +53,24 @@ class DefinitionsTest {
     private static final int ONE_IN = Boolean.getBoolean("anachron.sample") ? 13 : 1;
 
     private static final int ALL = Integer.getInteger("anachron.all", SampleSize.of(3, 4));
-    private static final List<String> MODELS = List.of(
-            "sequential",
-            "causal",
-            "causal-convergence",
-            "pram",
-            "monotonic-reads",
-            "monotonic-writes",
-            "read-your-writes",
-            "writes-follow-reads",
-            "consistent-prefix");
+    private static final List<Promise> MODELS = List.of(
+            Promise.SEQUENTIAL,
+            Promise.CAUSAL,
+            Promise.CAUSAL_CONVERGENCE,
+            Promise.PRAM,
+            Promise.MONOTONIC_READS,
+            Promise.MONOTONIC_WRITES,
+            Promise.READ_YOUR_WRITES,
+            Promise.WRITES_FOLLOW_READS,
+            Promise.CONSISTENT_PREFIX);
 
     /** Those that depend on who saw whom. */
-    private static final List<String> BY_SOURCE =
-            List.of("causal", "causal-convergence", "writes-follow-reads");
+    private static final List<Promise> BY_SOURCE =
+            List.of(Promise.CAUSAL, Promise.CAUSAL_CONVERGENCE, Promise.WRITES_FOLLOW_READS);
 
     static final List<Checker> CHECKERS = MODELS.stream()
-            .map(name -> Checkers.GENERAL.stream()
-                    .filter(checker -> checker.name().equals(name))
+            .map(model -> Checkers.GENERAL.stream()
+                    .filter(checker -> checker.promise() == model)
                     .findFirst()
                     .orElseThrow())
             .toList();
@@ -182,7 +183,7 @@ class DefinitionsTest {
                 Arrays.stream(sessions.split("\\+")).mapToInt(Integer::parseInt).toArray();
         boolean registers = objects.chars().allMatch(kind -> "dr".indexOf(kind) >= 0);
         int[] seen = {0};
-        Map<String, Integer> open = new TreeMap<>();
+        Map<Promise, Integer> open = new TreeMap<>();
         new Histories(lengths, objects, unknown).forEach(operations -> {
             // A number of undecided histories can only be compared for all of them.
             if (undecided == 0 && seen[0]++ % ONE_IN != 0) {
@@ -190,9 +191,9 @@ class DefinitionsTest {
             }
             Definitions definitions = new Definitions(operations);
             for (Checker checker : CHECKERS) {
-                if (registers || !BY_SOURCE.contains(checker.name())) {
+                if (registers || !BY_SOURCE.contains(checker.promise())) {
                     Status found = checkedStatus(checker, operations, definitions);
-                    open.merge(checker.name(), found == Status.UNKNOWN ? 1 : 0, Integer::sum);
+                    open.merge(checker.promise(), found == Status.UNKNOWN ? 1 : 0, Integer::sum);
                 }
             }
         });
@@ -204,12 +205,13 @@ class DefinitionsTest {
     static Status checkedStatus(
             Checker checker, List<Operation> operations, Definitions definitions) {
         Verdict verdict = checker.check(new Dossier(new History(operations), NO_TRACE));
-        Status opposite = definitions.holds(checker.name()) ? Status.INVALID : Status.VALID;
+        Status opposite = definitions.holds(checker.promise()) ? Status.INVALID : Status.VALID;
         assertThat(verdict.status())
-                .as(() -> checker.name() + "\n" + Histories.text(operations) + verdict.reason())
+                .as(() -> checker.promise().key() + "\n" + Histories.text(operations)
+                        + verdict.reason())
                 .isNotEqualTo(opposite);
         if (verdict.status() == Status.INVALID) {
-            assertThat(new Definitions(named(operations, verdict)).holds(checker.name()))
+            assertThat(new Definitions(named(operations, verdict)).holds(checker.promise()))
                     .as(() -> "the evidence alone: " + verdict + "\n" + Histories.text(operations))
                     .isFalse();
         }
@@ -218,28 +220,29 @@ class DefinitionsTest {
 
     private void compare(List<Operation> operations) {
         Definitions definitions = new Definitions(operations);
-        SortedSet<String> kept = new TreeSet<>();
+        SortedSet<Promise> kept = new TreeSet<>();
         Dossier run = new Dossier(new History(operations), NO_TRACE);
         for (Checker checker : CHECKERS) {
-            boolean holds = definitions.holds(checker.name());
+            boolean holds = definitions.holds(checker.promise());
             if (holds) {
-                kept.add(checker.name());
+                kept.add(checker.promise());
             }
             Verdict verdict = checker.check(run);
             assertThat(verdict.status())
-                    .as(() -> checker.name() + "\n" + Histories.text(operations) + verdict.reason())
+                    .as(() -> checker.promise().key() + "\n" + Histories.text(operations)
+                            + verdict.reason())
                     .isEqualTo(holds ? Status.VALID : Status.INVALID);
             if (!holds) {
-                assertThat(new Definitions(named(operations, verdict)).holds(checker.name()))
+                assertThat(new Definitions(named(operations, verdict)).holds(checker.promise()))
                         .as(() -> "the evidence alone: " + verdict + "\n"
                                 + Histories.text(operations))
                         .isFalse();
             }
         }
-        for (String name : kept) {
+        for (Promise model : kept) {
             assertThat(kept)
-                    .as(() -> name + " implies too much\n" + Histories.text(operations))
-                    .containsAll(Lattice.implied(name).stream()
+                    .as(() -> model.key() + " implies too much\n" + Histories.text(operations))
+                    .containsAll(Lattice.implied(model).stream()
                             .filter(MODELS::contains)
                             .toList());
         }

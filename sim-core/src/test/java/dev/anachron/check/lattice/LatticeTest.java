@@ -7,14 +7,18 @@ import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.HistoryText;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.trace.Trace;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,19 +26,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** For each model a history that breaks it and as little else as possible: no two models are the same. */
 class LatticeTest {
     private static final List<Checker> MODELS = Checkers.GENERAL.stream()
-            .filter(checker -> Lattice.has(checker.name()))
+            .filter(checker -> Lattice.has(checker.promise()))
             .filter(checker ->
-                    !checker.name().equals("regular") && !checker.name().equals("safe"))
+                    checker.promise() != Promise.REGULAR && checker.promise() != Promise.SAFE)
             .toList();
 
-    static Map<String, Verdict> judge(String history) {
+    static Map<Promise, Verdict> judge(String history) {
         return CheckerRunner.judge(
                 MODELS,
                 new Dossier(
                         HistoryText.parse(history.replace(";", "\n")), new Trace(List.of(), "")));
     }
 
-    private static Verdict verdict(String history, String model) {
+    private static Verdict verdict(String history, Promise model) {
         return Objects.requireNonNull(judge(history).get(model));
     }
 
@@ -59,7 +63,7 @@ class LatticeTest {
     void breaksThatAndNoMore(String claim, String history, String violated) {
         List<String> broken = judge(history).entrySet().stream()
                 .filter(entry -> entry.getValue().status() != Status.VALID)
-                .map(Map.Entry::getKey)
+                .map(entry -> entry.getKey().key())
                 .toList();
         assertThat(String.join(" ", broken)).as(claim).isEqualTo(violated == null ? "" : violated);
     }
@@ -76,7 +80,7 @@ class LatticeTest {
         read-your-writes    | c1 write x=1 [0,9]; c1 read x → nil [10,19]                                                                      | c1 read x → nil at 0.010 s, after c1 write x=1 at 0.009 s. | 0 1
         """)
     void saysWhy(String model, String history, String reason, String evidence) {
-        Verdict verdict = verdict(history, model);
+        Verdict verdict = verdict(history, Promise.named(model).orElseThrow());
         assertThat(verdict.reason()).isEqualTo(reason);
         assertThat(verdict.evidence().stream()
                         .map(e -> String.valueOf(e.operation()))
@@ -98,9 +102,9 @@ class LatticeTest {
         another order gives the sum          | c1 add x=1 [0,9] v1@1; c2 add x=1 [10,19] v2@1; c2 read x → 1 [20,29] v1@1                       | VALID
         """)
     void theLogOfACounterMustGiveItsSums(String claim, String history, Status expected) {
-        for (String model : List.of("sequential", "pram")) {
+        for (Promise model : List.of(Promise.SEQUENTIAL, Promise.PRAM)) {
             Checker checker = MODELS.stream()
-                    .filter(one -> one.name().equals(model))
+                    .filter(one -> one.promise() == model)
                     .findFirst()
                     .orElseThrow();
             Dossier run = Dossier.of(HistoryText.parse(history.replace(";", "\n")));
@@ -116,10 +120,10 @@ class LatticeTest {
     void aSweepFindsTheBreachThatARunFinds() {
         Dossier run = Dossier.of(HistoryText.inSequence("b write x=1 v1@1; a write x=2 v2@1;"
                 + " a write y=3 v3@1; r read y → 3 v3@1; r read x → 1 v1@1"));
-        for (Map<String, Verdict> verdicts : List.of(
+        for (Map<Promise, Verdict> verdicts : List.of(
                 CheckerRunner.judge(MODELS, run),
-                CheckerRunner.judge(MODELS, run, List.of("causal")))) {
-            assertThat(Objects.requireNonNull(verdicts.get("causal")).status())
+                CheckerRunner.judge(MODELS, run, List.of(Promise.CAUSAL)))) {
+            assertThat(Objects.requireNonNull(verdicts.get(Promise.CAUSAL)).status())
                     .isEqualTo(Status.INVALID);
         }
     }
@@ -128,12 +132,12 @@ class LatticeTest {
     @Test
     void onlyASweepSparesTheProofOfAModelThatIncludesABrokenOne() {
         Dossier run = Dossier.of(HistoryText.inSequence("a write x=1; a read x → nil"));
-        assertThat(CheckerRunner.judge(MODELS, run, List.of()).get("causal"))
+        assertThat(CheckerRunner.judge(MODELS, run, List.of()).get(Promise.CAUSAL))
                 .extracting(Verdict::reason)
                 .asString()
                 .startsWith("It includes");
-        assertThat(CheckerRunner.forHunt(MODELS, run).get("causal"))
-                .isEqualTo(CheckerRunner.judge(MODELS, run).get("causal"))
+        assertThat(CheckerRunner.forHunt(MODELS, run).get(Promise.CAUSAL))
+                .isEqualTo(CheckerRunner.judge(MODELS, run).get(Promise.CAUSAL))
                 .extracting(Verdict::reason)
                 .asString()
                 .doesNotStartWith("It includes");
@@ -147,30 +151,31 @@ class LatticeTest {
             history.append(";c" + client + " read x → nil [10,19]");
             history.append(";c" + client + " read x → 1 [20,29] v1@1");
         }
-        assertThat(verdict(history.toString(), "linearizable").status()).isEqualTo(Status.INVALID);
-        assertThat(verdict(history.toString(), "causal").reason())
+        assertThat(verdict(history.toString(), Promise.LINEARIZABLE).status())
+                .isEqualTo(Status.INVALID);
+        assertThat(verdict(history.toString(), Promise.CAUSAL).reason())
                 .isEqualTo("It follows from sequential, which holds.");
-        assertThat(verdict(history + ";c1 read x → nil [30,39]", "causal").status())
+        assertThat(verdict(history + ";c1 read x → nil [30,39]", Promise.CAUSAL).status())
                 .isEqualTo(Status.INVALID);
     }
 
     /** Whoever of two was seen, it is kept; and what cannot be told is said. */
     @Test
     void twoWritesOfOneValue() {
-        Map<String, Verdict> verdicts = judge("c1 write x=1 [0,9]; c2 write x=1 [0,9];"
+        Map<Promise, Verdict> verdicts = judge("c1 write x=1 [0,9]; c2 write x=1 [0,9];"
                 + " c1 write y=1 [10,19]; c3 read y → 1 [20,29]; c3 read x → 1 [30,39];"
                 + " c3 read y → nil [40,49]; c4 read y → nil [50,59]");
-        assertThat(Objects.requireNonNull(verdicts.get("causal")).status())
+        assertThat(Objects.requireNonNull(verdicts.get(Promise.CAUSAL)).status())
                 .isEqualTo(Status.INVALID);
         Verdict either = verdict(
                 "c1 write x=1 [0,9]; c2 write x=1 [10,19]; c3 write x=2 [20,29];"
                         + " c3 read x → 1 [30,39]",
-                "causal");
+                Promise.CAUSAL);
         assertThat(either.status()).isEqualTo(Status.VALID);
         Verdict open = verdict(
                 "c1 insert x=1 [0,9]; c1 read x → {1} [10,19]; c2 insert x=2 [0,9];"
                         + " c2 read x → {2} [10,19]; c3 remove x=3 [0,9]",
-                "causal");
+                Promise.CAUSAL);
         assertThat(open.status()).isEqualTo(Status.UNKNOWN);
         assertThat(open.reason())
                 .isEqualTo("No breach was found, but not everything is known: x does not only grow,"
@@ -181,27 +186,27 @@ class LatticeTest {
     void namesTheStrongest() {
         assertThat(Lattice.strongest(
                         judge("c1 write x=1 [0,9]; c1 read x → 1 [10,19]; c2 read x → 1 [10,20]")))
-                .containsExactly("linearizable");
+                .containsExactly(Promise.LINEARIZABLE);
         assertThat(Lattice.strongest(judge("c1 write x=1 [0,9]; c2 read x → nil [10,19];"
                         + " c2 read x → 1 [20,29]; c2 read x → 1 [30,39]")))
-                .containsExactly("sequential");
+                .containsExactly(Promise.SEQUENTIAL);
     }
 
     @Test
     void everyModelHasItsCheckerAndImpliesWhatThereIs() {
-        List<String> names = Lattice.LEVELS.stream().map(Level::name).toList();
+        List<Promise> names = Lattice.LEVELS.stream().map(Level::promise).toList();
         assertThat(names).doesNotHaveDuplicates();
         Lattice.LEVELS.forEach(level -> {
             assertThat(names).containsAll(level.weaker());
-            assertThat(Lattice.implied(level.name())).doesNotContain(level.name());
+            assertThat(Lattice.implied(level.promise())).doesNotContain(level.promise());
         });
     }
 
     @Test
     void knowsItsModels() {
-        assertThat(Lattice.has("causal")).isTrue();
-        assertThat(Lattice.has("durability")).isFalse();
-        assertThatThrownBy(() -> Lattice.MAP.level("durability"))
+        assertThat(Lattice.has(Promise.CAUSAL)).isTrue();
+        assertThat(Lattice.has(Promise.DURABILITY)).isFalse();
+        assertThatThrownBy(() -> Lattice.MAP.level(Promise.DURABILITY))
                 .hasMessage("no model is called durability");
     }
 
@@ -216,7 +221,12 @@ class LatticeTest {
         "consistent-prefix convergence, linearizable sequential consistent-prefix convergence",
     })
     void related(String asked, String names) {
-        assertThat(String.join(" ", Lattice.related(List.of(asked.split(" "))))).isEqualTo(names);
+        assertThat(String.join(
+                        " ",
+                        Subject.keys(Lattice.related(Stream.of(asked.split(" "))
+                                .map(SubjectNames::parse)
+                                .toList()))))
+                .isEqualTo(names);
     }
 
     /** Verdicts (+ holds, 0 holds untested, ? undecided, - broken), and what follows from them. */
@@ -232,11 +242,11 @@ class LatticeTest {
         causal? convergence- durability-                        | causal? convergence- durability-
         """)
     void whatFollows(String given, String closed) {
-        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        Map<Promise, Verdict> verdicts = new LinkedHashMap<>();
         for (String word : given.split(" ")) {
             String name = word.substring(0, word.length() - 1);
             verdicts.put(
-                    name,
+                    Promise.named(name).orElseThrow(),
                     switch (word.charAt(word.length() - 1)) {
                         case '+' -> Verdict.valid("Fine.");
                         case '0' -> Verdict.untested("Idle.");
@@ -245,7 +255,7 @@ class LatticeTest {
                     });
         }
         assertThat(CheckerRunner.closed(verdicts).entrySet().stream()
-                        .map(entry -> entry.getKey() + sign(entry.getValue()))
+                        .map(entry -> entry.getKey().key() + sign(entry.getValue()))
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(closed);
     }
@@ -268,9 +278,10 @@ class LatticeTest {
         "durability, false"
     })
     void followsFromWeaker(String name, boolean follows) {
-        Map<String, Verdict> verdicts = Map.of(
-                "read-your-writes", Verdict.invalid("Bad.", List.of()),
-                "monotonic-reads", Verdict.valid("Fine."));
-        assertThat(Lattice.MAP.followsFromWeaker(verdicts, name)).isEqualTo(follows);
+        Map<Promise, Verdict> verdicts = Map.of(
+                Promise.READ_YOUR_WRITES, Verdict.invalid("Bad.", List.of()),
+                Promise.MONOTONIC_READS, Verdict.valid("Fine."));
+        assertThat(Lattice.MAP.followsFromWeaker(verdicts, SubjectNames.parse(name)))
+                .isEqualTo(follows);
     }
 }

@@ -10,11 +10,11 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Golden;
 import dev.anachron.trace.Trace;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -219,8 +219,8 @@ class ModelsReferenceTest {
         line("| level | promise | forbidden cycles | source |");
         line("|---|---|---|---|");
         for (Level level : Isolation.USUAL.levels()) {
-            Isolation isolation = Objects.requireNonNull(Isolation.of(level.name()));
-            line("| `" + level.name() + "` | " + isolation.promise() + " | "
+            Isolation isolation = Isolation.of(level.promise());
+            line("| `" + level.promise().key() + "` | " + isolation.definition() + " | "
                     + isolation.forbids().text() + " | " + level.source() + " |");
         }
         line("");
@@ -259,11 +259,11 @@ class ModelsReferenceTest {
     }
 
     private void model(Example example) {
-        Level level = Lattice.MAP.level(example.model());
+        Level level = Lattice.MAP.level(Promise.named(example.model()).orElseThrow());
         line("");
         line("## " + example.model());
         line("");
-        line(checker(example.model()).map(Checker::promise).orElse("") + " (" + level.source()
+        line(checker(example.model()).map(Checker::definition).orElse("") + " (" + level.source()
                 + "; availability under partitions: " + level.availability().text() + "; "
                 + (level.local() ? "local: judged object by object" : "about all objects together")
                 + ".)");
@@ -301,7 +301,7 @@ class ModelsReferenceTest {
 
     private static Optional<Checker> checker(String name) {
         return Checkers.GENERAL.stream()
-                .filter(checker -> checker.name().equals(name))
+                .filter(checker -> checker.promise().key().equals(name))
                 .findFirst();
     }
 

@@ -17,6 +17,7 @@ import dev.anachron.check.sequential.Sequential;
 import dev.anachron.check.session.Pram;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Brief;
 import dev.anachron.testing.SampleSize;
 import java.util.ArrayList;
@@ -41,11 +42,12 @@ class OpenClientOrdersTest {
     private static final int HISTORIES =
             Integer.getInteger("anachron.histories", SampleSize.of(8, 120));
     private static final String KEYS = "xy";
-    private static final List<String> BY_SOURCE =
-            List.of("causal", "causal-convergence", "writes-follow-reads");
+    private static final List<Promise> BY_SOURCE =
+            List.of(Promise.CAUSAL, Promise.CAUSAL_CONVERGENCE, Promise.WRITES_FOLLOW_READS);
 
     private static final List<Checker> CHECKERS = DefinitionsTest.CHECKERS.stream()
-            .filter(one -> !List.of("monotonic-reads", "read-your-writes").contains(one.name()))
+            .filter(one -> !List.of(Promise.MONOTONIC_READS, Promise.READ_YOUR_WRITES)
+                    .contains(one.promise()))
             .toList();
 
     /**
@@ -61,16 +63,18 @@ class OpenClientOrdersTest {
             History history = draw(new Random(seed), objects, false);
             Definitions definitions = new Definitions(history.operations());
             for (Checker checker : CHECKERS) {
-                if (objects.matches("[rwdls]+") || !BY_SOURCE.contains(checker.name())) {
+                if (objects.matches("[rwdls]+") || !BY_SOURCE.contains(checker.promise())) {
                     Status found = status(checker, history, definitions);
                     broken += found == Status.INVALID ? 1 : 0;
                     assertThat(found != Status.UNKNOWN || !objects.matches("[rwls]+"))
-                            .as(() -> checker.name() + " is undecided\n" + text(history))
+                            .as(() -> checker.promise().key() + " is undecided\n" + text(history))
                             .isTrue();
                 }
             }
             if (new Causal().check(Dossier.of(history)).status() == Status.VALID) {
-                assertThat(definitions.holds("pram")).as(() -> text(history)).isTrue();
+                assertThat(definitions.holds(Promise.PRAM))
+                        .as(() -> text(history))
+                        .isTrue();
             }
         }
         assertThat(broken).isBetween(HISTORIES / 10, HISTORIES * 6);
@@ -80,7 +84,7 @@ class OpenClientOrdersTest {
         try {
             return DefinitionsTest.checkedStatus(checker, history.operations(), definitions);
         } catch (AssertionError | RuntimeException failed) {
-            throw new AssertionError(checker.name() + "\n" + text(history), failed);
+            throw new AssertionError(checker.promise().key() + "\n" + text(history), failed);
         }
     }
 
@@ -89,14 +93,14 @@ class OpenClientOrdersTest {
         int proven = 0;
         for (int seed = 0; seed < 3 * HISTORIES; seed++) {
             History history = draw(new Random(seed), "rr", true);
-            boolean holds = new Definitions(history.operations()).holds("sequential");
+            boolean holds = new Definitions(history.operations()).holds(Promise.SEQUENTIAL);
             boolean quickly = SeenInOrder.by(Dossier.of(history));
             proven += quickly ? 1 : 0;
             assertThat(holds || !quickly).as(() -> text(history)).isTrue();
             assertThat(new Sequential().check(Dossier.of(history)).status())
                     .as(() -> text(history))
                     .isEqualTo(holds ? Status.VALID : Status.INVALID);
-            assertThat(SerialOrder.of(history, "sequential"::equals).isPresent())
+            assertThat(SerialOrder.of(history, Promise.SEQUENTIAL::equals).isPresent())
                     .as(() -> text(history))
                     .isEqualTo(holds);
         }
@@ -130,7 +134,7 @@ class OpenClientOrdersTest {
         assertThat(Order.causal(Dependencies.of(run)).edges()).isLessThan(3 * 601);
         for (Checker checker :
                 List.of(new Sequential(), new Causal(), new CausalConvergence(), new Pram())) {
-            assertThat(checker.check(run).status()).as(checker.name()).isEqualTo(expected);
+            assertThat(checker.check(run).status()).as(checker.promise().key()).isEqualTo(expected);
         }
     }
 

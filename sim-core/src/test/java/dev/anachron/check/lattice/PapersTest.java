@@ -150,7 +150,7 @@ class PapersTest {
 
     private static Status status(String model, History history) {
         return Checkers.GENERAL.stream()
-                .filter(checker -> checker.name().equals(model))
+                .filter(checker -> checker.promise().key().equals(model))
                 .findFirst()
                 .orElseThrow()
                 .judge(Dossier.of(history))

@@ -10,6 +10,7 @@ import dev.anachron.check.session.MonotonicWrites;
 import dev.anachron.check.session.ReadYourWrites;
 import dev.anachron.check.session.WritesFollowReads;
 import dev.anachron.history.History;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Brief;
 import dev.anachron.testing.SampleSize;
 import java.util.ArrayList;
@@ -57,7 +58,8 @@ class RandomPropagationTest {
             }
             if (writes == Status.INVALID || reads == Status.INVALID) {
                 broken++;
-                assertThat(definitions.holds(writes == Status.INVALID ? "pram" : "sequential"))
+                assertThat(definitions.holds(
+                                writes == Status.INVALID ? Promise.PRAM : Promise.SEQUENTIAL))
                         .as(() -> DefinitionsTest.Histories.text(history.operations()))
                         .isFalse();
             }

@@ -17,6 +17,7 @@ import dev.anachron.history.History;
 import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Brief;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,8 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @net.jqwik.api.Tag("long")
 class WrongClocksTest {
     /** Any order of changes may explain them. */
-    private static final List<String> ANY_ORDER =
-            List.of("sequential", "causal", "causal-convergence", "pram");
+    private static final List<Promise> ANY_ORDER =
+            List.of(Promise.SEQUENTIAL, Promise.CAUSAL, Promise.CAUSAL_CONVERGENCE, Promise.PRAM);
 
     private static final int REPLICAS = 3;
 
@@ -61,12 +62,13 @@ class WrongClocksTest {
     void breaksThatAndNoMore(String claim, String history, String violated) {
         History read = leaderless(HistoryText.parse(history.replace(";", "\n")).operations());
         List<Checker> models = Checkers.GENERAL.stream()
-                .filter(checker -> Lattice.has(checker.name()))
-                .filter(checker -> !List.of("regular", "safe").contains(checker.name()))
+                .filter(checker -> Lattice.has(checker.promise()))
+                .filter(checker ->
+                        !List.of(Promise.REGULAR, Promise.SAFE).contains(checker.promise()))
                 .toList();
         List<String> found = CheckerRunner.judge(models, Dossier.of(read)).entrySet().stream()
                 .filter(verdict -> verdict.getValue().status() != Status.VALID)
-                .map(Map.Entry::getKey)
+                .map(verdict -> verdict.getKey().key())
                 .toList();
         assertThat(String.join(" ", found)).as(claim).isEqualTo(violated == null ? "" : violated);
     }
@@ -77,19 +79,19 @@ class WrongClocksTest {
         Dossier run = Dossier.of(leaderless(operations));
         Definitions definitions = new Definitions(operations);
         for (Checker checker : DefinitionsTest.CHECKERS) {
-            String model = checker.name();
-            boolean holds = model.equals("monotonic-writes")
+            Promise model = checker.promise();
+            boolean holds = model == Promise.MONOTONIC_WRITES
                     ? keeps(operations, (i, j) -> !operations.get(i).isRead())
-                    : model.equals("writes-follow-reads")
+                    : model == Promise.WRITES_FOLLOW_READS
                             ? keeps(operations, (i, j) -> operations.get(i).isRead())
                             : definitions.holds(model);
             if (ANY_ORDER.contains(model)
-                    || model.equals("monotonic-writes")
-                    || model.equals("writes-follow-reads")) {
+                    || model == Promise.MONOTONIC_WRITES
+                    || model == Promise.WRITES_FOLLOW_READS) {
                 kept += holds ? 1 : 0;
                 broken += holds ? 0 : 1;
                 assertThat(checker.check(run).status())
-                        .as(() -> model + "\n" + text(operations))
+                        .as(() -> model.key() + "\n" + text(operations))
                         .isEqualTo(holds ? Status.VALID : Status.INVALID);
             }
         }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LockChecksTest {
     private static Verdict check(String name, String trace) {
         Checker checker = Checkers.GENERAL.stream()
-                .filter(c -> c.name().equals(name))
+                .filter(c -> c.promise().key().equals(name))
                 .findFirst()
                 .orElseThrow();
         return checker.check(

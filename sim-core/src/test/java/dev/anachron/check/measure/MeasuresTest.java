@@ -64,7 +64,7 @@ class MeasuresTest {
 
     private static Measure find(String name) {
         return Measures.ALL.stream()
-                .filter(m -> m.name().equals(name))
+                .filter(m -> m.key().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
@@ -226,7 +226,7 @@ class MeasuresTest {
 
     @Test
     void moreIsBetterOfWhatIsAvailableOrFresh() {
-        assertThat(Measures.ALL.stream().filter(Measure::moreIsBetter).map(Measure::name))
+        assertThat(Measures.ALL.stream().filter(Measure::moreIsBetter).map(Measure::key))
                 .allMatch(
                         name -> name.matches(
                                 "availability|throughput|requests.(answered|offered)|fresh-at.*|within-versions.*"))

@@ -64,7 +64,7 @@ class BruteForceTest {
             for (Guarantee guarantee : Guarantee.values()) {
                 Checker checker = checker(guarantee);
                 Status status = checker.check(run).status();
-                String name = checker.name() + " of "
+                String name = checker.promise().key() + " of "
                         + operations.stream().map(Operation::text).toList();
                 if (!definitions.mayHold(guarantee)) {
                     violated++;

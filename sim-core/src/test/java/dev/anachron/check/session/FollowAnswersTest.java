@@ -21,7 +21,7 @@ class FollowAnswersTest {
 
     private static Verdict check(String name, History history) {
         return Checkers.GENERAL.stream()
-                .filter(checker -> checker.name().equals(name))
+                .filter(checker -> checker.promise().key().equals(name))
                 .findFirst()
                 .orElseThrow()
                 .check(Dossier.of(history));

@@ -36,7 +36,7 @@ class ReusedVersionsTest {
                 HistoryText.parse((BEFORE + after).replace(";", "\n")).operations(),
                 new History.Circumstances(false, FAULT_NANOS)));
         assertThat(Checkers.GENERAL.stream()
-                        .filter(checker -> checker.name().equals(promise))
+                        .filter(checker -> checker.promise().key().equals(promise))
                         .map(checker -> checker.check(run).status()))
                 .containsExactly(expected);
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SessionTest {
     private static Verdict check(String name, String history) {
         Checker checker = Checkers.GENERAL.stream()
-                .filter(c -> c.name().equals(name))
+                .filter(c -> c.promise().key().equals(name))
                 .findFirst()
                 .orElseThrow();
         return checker.check(new Dossier(

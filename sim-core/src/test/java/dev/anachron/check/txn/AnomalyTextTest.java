@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -302,7 +303,7 @@ class AnomalyTextTest {
                 .collect(Collectors.joining("\n"));
         Verdict verdict = Objects.requireNonNull(
                 IsolationJudge.judge(Notation.parse(ring), List.of(), IsolationJudge.BUDGET)
-                        .get("serializable"));
+                        .get(Promise.SERIALIZABLE));
         assertThat(verdict.reason()).contains("so on through 30 more, and T");
         assertThat(verdict.evidence()).hasSize(50);
     }
@@ -312,7 +313,7 @@ class AnomalyTextTest {
     void isTold(String history, String level, String story) {
         Verdict verdict = Objects.requireNonNull(
                 IsolationJudge.judge(Notation.parse(history), List.of(), IsolationJudge.BUDGET)
-                        .get(level));
+                        .get(Promise.named(level).orElseThrow()));
         assertThat(verdict.status()).isEqualTo(Status.INVALID);
         assertThat(Stream.concat(
                                 Stream.of(verdict.reason()),

@@ -2,12 +2,14 @@ package dev.anachron.check.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.txn.Isolation.Forbids;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,7 @@ class CommitOrderTest {
                 "strong-session-transactional-causal"
             })
     void agreesWithTheAxioms(String name) {
-        Isolation level = Objects.requireNonNull(Isolation.of(name));
+        Isolation level = Isolation.of(SubjectNames.parse(name));
         Random random = new Random(5);
         int held = 0;
         int histories = 400;
@@ -46,8 +48,8 @@ class CommitOrderTest {
             held += holds ? 1 : 0;
             Transactions history = history(drawn);
             Verdict verdict = Objects.requireNonNull(
-                    IsolationJudge.judge(history, List.of(name), IsolationJudge.BUDGET)
-                            .get(name));
+                    IsolationJudge.judge(history, List.of(level.promise()), IsolationJudge.BUDGET)
+                            .get(level.promise()));
             assertThat(verdict.status())
                     .as(() -> SmallTransactionsTest.text(history))
                     .isEqualTo(holds ? Status.VALID : Status.INVALID);
@@ -101,11 +103,13 @@ class CommitOrderTest {
     void realTimeNeedsTimes() {
         Transactions history = history(List.of(
                 new Drawn(0, Map.of(), Map.of(0, 1)), new Drawn(1, Map.of(0, 1), Map.of())));
-        Map<String, Verdict> verdicts = IsolationJudge.judge(
-                history, List.of("serializable", "strict-serializable"), IsolationJudge.BUDGET);
-        assertThat(Objects.requireNonNull(verdicts.get("serializable")).status())
+        Map<Promise, Verdict> verdicts = IsolationJudge.judge(
+                history,
+                List.of(Promise.SERIALIZABLE, Promise.STRICT_SERIALIZABLE),
+                IsolationJudge.BUDGET);
+        assertThat(Objects.requireNonNull(verdicts.get(Promise.SERIALIZABLE)).status())
                 .isEqualTo(Status.VALID);
-        assertThat(Objects.requireNonNull(verdicts.get("strict-serializable")))
+        assertThat(Objects.requireNonNull(verdicts.get(Promise.STRICT_SERIALIZABLE)))
                 .isEqualTo(Verdict.unknown("The history does not say which transactions returned"
                         + " before others were called."));
     }

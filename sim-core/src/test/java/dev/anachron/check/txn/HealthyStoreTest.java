@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Brief;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ class HealthyStoreTest {
         assumeFalse(clients > 10 && Boolean.getBoolean("anachron.sample"), "not in the sample");
         int found = 0;
         for (int seed = 0; seed < 4; seed++) {
-            Map<String, Verdict> healthy =
+            Map<Promise, Verdict> healthy =
                     judge(new TransactionalStore(seed, lists, keys, 40).run(1_000, clients, -1));
             assertThat(healthy.values())
                     .allSatisfy(verdict -> assertThat(verdict.status())
@@ -31,7 +32,8 @@ class HealthyStoreTest {
                             .isEqualTo(Status.VALID));
             Transactions history =
                     new TransactionalStore(seed, lists, keys, 40).run(1_000, clients, 500);
-            Verdict strict = Objects.requireNonNull(judge(history).get("strict-serializable"));
+            Verdict strict =
+                    Objects.requireNonNull(judge(history).get(Promise.STRICT_SERIALIZABLE));
             found += strict.status() == Status.INVALID ? 1 : 0;
         }
         assertThat(found).isGreaterThanOrEqualTo(3);
@@ -54,14 +56,14 @@ class HealthyStoreTest {
     void aStaleSnapshotIsToldInShort(boolean lists, int old) {
         Transactions history = new TransactionalStore(1, lists, 5, old).run(1_000, 4, 800);
         Verdict strict = Objects.requireNonNull(
-                IsolationJudge.judge(history, List.of("strict-serializable"), 1_000_000)
-                        .get("strict-serializable"));
+                IsolationJudge.judge(history, List.of(Promise.STRICT_SERIALIZABLE), 1_000_000)
+                        .get(Promise.STRICT_SERIALIZABLE));
         assertThat(strict.status()).as(strict.reason()).isEqualTo(Status.INVALID);
         assertThat(strict.reason()).contains("stale read (G-single-");
         assertThat(strict.evidence()).hasSizeLessThanOrEqualTo(lists ? 2 : 3);
     }
 
-    private static Map<String, Verdict> judge(Transactions history) {
+    private static Map<Promise, Verdict> judge(Transactions history) {
         return IsolationJudge.judge(history, List.of(), IsolationJudge.BUDGET);
     }
 }

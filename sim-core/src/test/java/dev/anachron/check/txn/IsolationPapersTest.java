@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,16 +36,17 @@ class IsolationPapersTest {
         Daudjee and Salem, another client misses it      | strong-session-serializable strong-session-snapshot-isolation | strict-serializable strong-snapshot-isolation | p1: w(order,1); after: p2: r(order,nil)
         """)
     void isJudgedAsInItsPaper(String source, @Nullable String kept, String broken, String history) {
-        Map<String, Verdict> verdicts = IsolationJudge.judge(
+        Map<Promise, Verdict> verdicts = IsolationJudge.judge(
                 Notation.parse(history.replace(";", "\n")), List.of(), IsolationJudge.BUDGET);
         assertLevels(verdicts, source, kept, Status.VALID);
         assertLevels(verdicts, source, broken, Status.INVALID);
     }
 
     private static void assertLevels(
-            Map<String, Verdict> verdicts, String source, @Nullable String levels, Status status) {
+            Map<Promise, Verdict> verdicts, String source, @Nullable String levels, Status status) {
         for (String level : levels == null ? new String[0] : levels.split(" ", -1)) {
-            assertThat(Objects.requireNonNull(verdicts.get(level)).status())
+            assertThat(Objects.requireNonNull(verdicts.get(Promise.named(level).orElseThrow()))
+                            .status())
                     .as(source + ": " + level)
                     .isEqualTo(status);
         }

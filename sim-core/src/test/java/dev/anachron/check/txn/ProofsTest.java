@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lattice.Level;
 import dev.anachron.check.txn.Transactions.Kind;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Brief;
 import dev.anachron.testing.SampleSize;
 import java.util.ArrayList;
@@ -26,8 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProofsTest {
     private static final int HISTORIES =
             Integer.getInteger("anachron.transactions", SampleSize.of(20, 400));
-    private static final List<String> LEVELS =
-            Isolation.MAP.levels().stream().map(level -> level.name()).toList();
+    private static final List<Promise> LEVELS =
+            Isolation.MAP.levels().stream().map(Level::promise).toList();
 
     @Brief(rows = 2)
     @ParameterizedTest
@@ -37,7 +39,7 @@ class ProofsTest {
         int proofs = 0;
         for (int i = 0; i < HISTORIES; i++) {
             Transactions history = SmallTransactionsTest.draw(random, lists, 2 + i % 6);
-            List<String> all =
+            List<Promise> all =
                     i % 2 == 0 ? LEVELS : List.of(LEVELS.get(random.nextInt(LEVELS.size())));
             for (var entry :
                     IsolationJudge.judge(history, all, IsolationJudge.BUDGET).entrySet()) {
@@ -46,8 +48,8 @@ class ProofsTest {
                         && (all.size() == 1 || !verdict.reason().startsWith("It includes"))) {
                     proofs++;
                     assertThat(judge(only(verdict, history), entry.getKey()).status())
-                            .as(() -> entry.getKey() + " of\n" + SmallTransactionsTest.text(history)
-                                    + verdict)
+                            .as(() -> entry.getKey().key() + " of\n"
+                                    + SmallTransactionsTest.text(history) + verdict)
                             .isEqualTo(Status.INVALID);
                 }
             }
@@ -62,7 +64,7 @@ class ProofsTest {
                 p1: a(x,1)
                 after: p1: a(x,2)
                 after: p1: r(x,[2])
-                """), "strong-session-read-uncommitted");
+                """), Promise.STRONG_SESSION_READ_UNCOMMITTED);
 
         assertThat(verdict.reason())
                 .contains(
@@ -78,7 +80,7 @@ class ProofsTest {
                 a(x,2) a(x,3)
                 a(x,4)
                 r(x,[2 4 1])
-                """), "read-uncommitted");
+                """), Promise.READ_UNCOMMITTED);
 
         assertThat(verdict.evidence()).extracting(Evidence::operation).contains(1, 3);
     }
@@ -91,13 +93,13 @@ class ProofsTest {
                 p2: w(x,3) r(x,1)
                 after: p2: w(x,4)
                 """);
-        String level = "strong-session-read-committed";
+        Promise level = Promise.STRONG_SESSION_READ_COMMITTED;
 
         assertThat(judge(only(judge(history, level), history), level).status())
                 .isEqualTo(Status.INVALID);
     }
 
-    private static Verdict judge(Transactions history, String level) {
+    private static Verdict judge(Transactions history, Promise level) {
         return Objects.requireNonNull(
                 IsolationJudge.judge(history, List.of(level), IsolationJudge.BUDGET)
                         .get(level));

@@ -23,6 +23,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Progress.Stage;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -244,8 +245,8 @@ class RecordedTransactionsTest {
     @Test
     void aBankOnlyMovesWhatThereIs() {
         assertThat(BankChecker.ALL)
-                .extracting(Checker::name)
-                .containsExactly("constant-total", "no-overdraft");
+                .extracting(Checker::promise)
+                .containsExactly(Promise.CONSTANT_TOTAL, Promise.NO_OVERDRAFT);
         Checker total = BankChecker.ALL.get(0);
         did("eve", 0, 1, List.of(new Statement.Read("a")), read("a", 10, 0, ""));
         assertThat(total.concerns(dossier().history())).isFalse(); // nothing moved
@@ -623,7 +624,7 @@ class RecordedTransactionsTest {
 
     private static Checker checker(String level) {
         return IsolationChecker.ALL.stream()
-                .filter(one -> one.name().equals(level))
+                .filter(one -> one.promise().key().equals(level))
                 .findFirst()
                 .orElseThrow();
     }

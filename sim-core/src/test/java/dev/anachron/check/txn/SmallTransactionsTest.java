@@ -7,6 +7,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Level;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Brief;
 import dev.anachron.testing.SampleSize;
 import java.util.ArrayList;
@@ -24,10 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SmallTransactionsTest {
     private static final int HISTORIES =
             Integer.getInteger("anachron.transactions", SampleSize.of(100, 2_500));
-    private static final List<String> LEVELS = Isolation.MAP.levels().stream()
-            .map(Level::name)
-            .filter(name -> Visibility.defines(
-                    Objects.requireNonNull(Isolation.of(name)).forbids()))
+    private static final List<Promise> LEVELS = Isolation.MAP.levels().stream()
+            .map(Level::promise)
+            .filter(level -> Visibility.defines(Isolation.of(level).forbids()))
             .toList();
 
     @Brief(rows = 1)
@@ -38,13 +38,13 @@ class SmallTransactionsTest {
         int[] kept = new int[LEVELS.size()];
         for (int i = 0; i < HISTORIES; i++) {
             Transactions history = draw(random, lists);
-            Map<String, Verdict> verdicts =
+            Map<Promise, Verdict> verdicts =
                     IsolationJudge.judge(history, LEVELS, IsolationJudge.BUDGET);
             Visibility definition = new Visibility(history);
-            for (String level : LEVELS) {
-                boolean allowed = definition.allows(Objects.requireNonNull(Isolation.of(level)));
+            for (Promise level : LEVELS) {
+                boolean allowed = definition.allows(Isolation.of(level));
                 assertThat(Objects.requireNonNull(verdicts.get(level)).status())
-                        .as(() -> level + " of\n" + text(history)
+                        .as(() -> level.key() + " of\n" + text(history)
                                 + Objects.requireNonNull(verdicts.get(level)).reason())
                         .isEqualTo(allowed ? Status.VALID : Status.INVALID);
                 kept[LEVELS.indexOf(level)] += allowed ? 1 : 0;
@@ -62,14 +62,13 @@ class SmallTransactionsTest {
         Random random = new Random(lists ? 3 : 4);
         for (int i = 0; i < HISTORIES; i++) {
             Transactions history = draw(random, lists);
-            String level = LEVELS.get(i % LEVELS.size());
+            Promise level = LEVELS.get(i % LEVELS.size());
             Verdict verdict = Objects.requireNonNull(
                     IsolationJudge.judge(history, List.of(level), IsolationJudge.BUDGET)
                             .get(level));
-            boolean allowed =
-                    new Visibility(history).allows(Objects.requireNonNull(Isolation.of(level)));
+            boolean allowed = new Visibility(history).allows(Isolation.of(level));
             assertThat(verdict.status())
-                    .as(() -> level + " of\n" + text(history) + verdict.reason())
+                    .as(() -> level.key() + " of\n" + text(history) + verdict.reason())
                     .isEqualTo(allowed ? Status.VALID : Status.INVALID);
         }
     }
@@ -80,20 +79,19 @@ class SmallTransactionsTest {
     @ValueSource(booleans = {true, false})
     void theConnectionsOfAClientAreOneSession(boolean lists) {
         Random random = new Random(lists ? 5 : 6);
-        List<String> levels = LEVELS.stream()
-                .filter(name -> name.startsWith("strong-session"))
+        List<Promise> levels = LEVELS.stream()
+                .filter(level -> level.key().startsWith("strong-session"))
                 .toList();
         for (int i = 0; i < HISTORIES; i++) {
             Transactions history = draw(random, lists, 3 + random.nextInt(2), true);
-            List<String> asked = i % 2 == 0 ? levels : List.of(levels.get(i / 2 % levels.size()));
-            Map<String, Verdict> verdicts =
+            List<Promise> asked = i % 2 == 0 ? levels : List.of(levels.get(i / 2 % levels.size()));
+            Map<Promise, Verdict> verdicts =
                     IsolationJudge.judge(history, asked, IsolationJudge.BUDGET);
-            for (String level : asked) {
+            for (Promise level : asked) {
                 Verdict verdict = Objects.requireNonNull(verdicts.get(level));
-                boolean allowed =
-                        new Visibility(history).allows(Objects.requireNonNull(Isolation.of(level)));
+                boolean allowed = new Visibility(history).allows(Isolation.of(level));
                 assertThat(verdict.status())
-                        .as(() -> level + " of\n" + text(history) + verdict.reason())
+                        .as(() -> level.key() + " of\n" + text(history) + verdict.reason())
                         .isEqualTo(allowed ? Status.VALID : Status.INVALID);
             }
         }

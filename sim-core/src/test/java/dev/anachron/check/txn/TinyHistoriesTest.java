@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.subject.Promise;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,16 +18,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The smallest history of each anomaly, and the levels that allow it. */
 class TinyHistoriesTest {
-    private static final List<String> LEVELS = List.of(
-            "read-uncommitted",
-            "read-committed",
-            "read-atomic",
-            "transactional-causal",
-            "parallel-snapshot-isolation",
-            "prefix",
-            "snapshot-isolation",
-            "repeatable-read",
-            "serializable");
+    private static final List<Promise> LEVELS = List.of(
+            Promise.READ_UNCOMMITTED,
+            Promise.READ_COMMITTED,
+            Promise.READ_ATOMIC,
+            Promise.TRANSACTIONAL_CAUSAL,
+            Promise.PARALLEL_SNAPSHOT_ISOLATION,
+            Promise.PREFIX,
+            Promise.SNAPSHOT_ISOLATION,
+            Promise.REPEATABLE_READ,
+            Promise.SERIALIZABLE);
 
     static Stream<Arguments> histories() {
         return Stream.of(
@@ -60,7 +61,7 @@ class TinyHistoriesTest {
     /** Neither read what the other one replaced. */
     @Test
     void readsOfAbortedWritesAreNoLostUpdate() {
-        Map<String, Verdict> verdicts = IsolationJudge.judge(
+        Map<Promise, Verdict> verdicts = IsolationJudge.judge(
                 Notation.parse("w(x,1) aborted\nw(y,2) aborted\nr(x,1) w(x,3)\nr(y,2) w(y,4)"),
                 List.of(),
                 IsolationJudge.BUDGET);
@@ -96,12 +97,12 @@ class TinyHistoriesTest {
                 "w(x,1) w(x,2) w(x,1) ; r(x,1)"
             })
     void oneWriterOfAValueIsEnough(String history) {
-        assertThat(judge(history, List.of("serializable")).values())
+        assertThat(judge(history, List.of(Promise.SERIALIZABLE)).values())
                 .allSatisfy(verdict ->
                         assertThat(verdict.status()).as(verdict.reason()).isEqualTo(Status.VALID));
     }
 
-    private static Map<String, Verdict> judge(String history, List<String> levels) {
+    private static Map<Promise, Verdict> judge(String history, List<Promise> levels) {
         return IsolationJudge.judge(
                 Notation.parse(history.replace(";", "\n")), levels, IsolationJudge.BUDGET);
     }
@@ -109,7 +110,7 @@ class TinyHistoriesTest {
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("histories")
     void hasTheVerdictsOfTheTable(String anomaly, String history, String allowed) {
-        Map<String, Verdict> verdicts =
+        Map<Promise, Verdict> verdicts =
                 IsolationJudge.judge(Notation.parse(history), List.of(), IsolationJudge.BUDGET);
         StringBuilder found = new StringBuilder();
         LEVELS.forEach(level -> found.append(

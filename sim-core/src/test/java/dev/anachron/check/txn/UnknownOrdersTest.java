@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Level;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.SampleSize;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,8 @@ import org.junit.jupiter.api.Test;
 /** Where reads do not show in which order writes came, a level holds if it does in one of all orders. */
 @Tag("long")
 class UnknownOrdersTest {
-    private static final List<String> LEVELS =
-            Isolation.MAP.levels().stream().map(Level::name).toList();
+    private static final List<Promise> LEVELS =
+            Isolation.MAP.levels().stream().map(Level::promise).toList();
 
     @Test
     void findsAnOrderIfThereIsOne() {
@@ -33,19 +34,19 @@ class UnknownOrdersTest {
                 continue;
             }
             searched++;
-            Map<String, Verdict> verdicts =
+            Map<Promise, Verdict> verdicts =
                     IsolationJudge.judge(history, LEVELS, IsolationJudge.BUDGET);
-            for (String name : LEVELS) {
-                Isolation level = Objects.requireNonNull(Isolation.of(name));
+            for (Promise promise : LEVELS) {
+                Isolation level = Isolation.of(promise);
                 boolean fits = any(versions, versions.chain().clone(), 0, 0, order -> {
                     Graph graph = new Precedence(history, writers, order, reads).graph();
                     return new Ordering(history, reads, graph)
                                     .forbidden(level, IsolationJudge.BUDGET)
                             == null;
                 });
-                assertThat(Objects.requireNonNull(verdicts.get(name)).status())
-                        .as(() -> name + " of\n" + SmallTransactionsTest.text(history)
-                                + Objects.requireNonNull(verdicts.get(name)).reason())
+                assertThat(Objects.requireNonNull(verdicts.get(promise)).status())
+                        .as(() -> promise.key() + " of\n" + SmallTransactionsTest.text(history)
+                                + Objects.requireNonNull(verdicts.get(promise)).reason())
                         .isEqualTo(fits ? Status.VALID : Status.INVALID);
             }
         }
@@ -57,17 +58,18 @@ class UnknownOrdersTest {
     @Test
     void aSearchThatEndsEarlyIsUndecided() {
         Transactions registers = new TransactionalStore(1, false, 2, 40).run(200, 8, -1);
-        assertThat(judge(registers, "serializable", 1_000))
+        assertThat(judge(registers, Promise.SERIALIZABLE, 1_000))
                 .isEqualTo(
                         Verdict.unknown(
                                 "The history does not show in which order the writes came, and a search for"
                                         + " one that fits took more than 1000 steps; --budget gives it more."));
         Transactions lists = new TransactionalStore(1, true, 5, 40).run(300, 4, 240);
-        assertThat(judge(lists, "strong-session-snapshot-isolation", 1_000_000).status())
+        assertThat(judge(lists, Promise.STRONG_SESSION_SNAPSHOT_ISOLATION, 1_000_000)
+                        .status())
                 .isEqualTo(Status.INVALID);
     }
 
-    private static Verdict judge(Transactions history, String level, long budget) {
+    private static Verdict judge(Transactions history, Promise level, long budget) {
         return Objects.requireNonNull(
                 IsolationJudge.judge(history, List.of(level), budget).get(level));
     }

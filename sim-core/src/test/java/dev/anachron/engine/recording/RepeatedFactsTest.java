@@ -7,6 +7,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.invariant.Guard;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.OmittedFacts;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -104,7 +105,7 @@ class RepeatedFactsTest {
     }
 
     private List<String> breaches() {
-        Guard guard = new Guard(List.of("state-machine-safety"));
+        Guard guard = new Guard(List.of(Promise.STATE_MACHINE_SAFETY));
         return trace.stream()
                 .map(guard::see)
                 .filter(Objects::nonNull)

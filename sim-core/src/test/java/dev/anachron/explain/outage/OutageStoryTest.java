@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.HistoryText;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Stories;
@@ -21,7 +22,7 @@ class OutageStoryTest {
                         0 n1 proposer 1
                         7000 n1 proposer 141
                         """));
-        List<Evidence> story = Stories.of(subject, run);
+        List<Evidence> story = Stories.of(SubjectNames.parse(subject), run);
         assertThat(story.get(story.size() - 1).text())
                 .startsWith("So c1 got no answer for " + waited);
     }

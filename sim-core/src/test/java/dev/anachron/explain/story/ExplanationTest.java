@@ -284,7 +284,7 @@ class ExplanationTest {
         """)
     void aBrokenInvariantIsToldByItsFacts(String invariant, String trace, String story) {
         Checker checker = Checkers.GENERAL.stream()
-                .filter(c -> c.name().equals(invariant))
+                .filter(c -> c.promise().key().equals(invariant))
                 .findFirst()
                 .orElseThrow();
         assertThat(explain(

@@ -99,7 +99,7 @@ class GossipSafetyTest {
         Dossier dossier = new Dossier(run.history(), run.trace());
         LOSSES.stream()
                 .filter(loss -> loss.measure(dossier) > 0)
-                .forEach(loss -> wrong.add(loss.name()));
+                .forEach(loss -> wrong.add(loss.key()));
         return wrong;
     }
 

@@ -67,7 +67,7 @@ class MultiPrimaryTest {
 
     private static Status judge(Run run, String promise) {
         Checker checker = Checkers.GENERAL.stream()
-                .filter(one -> one.name().equals(promise))
+                .filter(one -> one.promise().key().equals(promise))
                 .findFirst()
                 .orElseThrow();
         Verdict verdict = checker.judge(new Dossier(run.history(), run.trace()));

@@ -16,6 +16,7 @@ import dev.anachron.fault.Filter;
 import dev.anachron.fault.link.Duplicate;
 import dev.anachron.fault.link.LinkFault;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
@@ -34,15 +35,15 @@ class PaxosSafetyTest {
     private static final long SEEDS = Long.getLong(
             "anachron.seeds", Boolean.getBoolean("anachron.sample") ? 33 : SampleSize.of(3, 100));
 
-    private static final List<String> PROMISES = List.of(
-            "agreement",
-            "durability",
-            "election-safety",
-            "integrity",
-            "linearizable",
-            "state-machine-safety",
-            "termination",
-            "validity");
+    private static final List<Promise> PROMISES = List.of(
+            Promise.AGREEMENT,
+            Promise.DURABILITY,
+            Promise.ELECTION_SAFETY,
+            Promise.INTEGRITY,
+            Promise.LINEARIZABLE,
+            Promise.STATE_MACHINE_SAFETY,
+            Promise.TERMINATION,
+            Promise.VALIDITY);
 
     private static Setups synod(Object... deviations) {
         return Synods.of(3, deviations)
@@ -68,11 +69,12 @@ class PaxosSafetyTest {
             Run run = Simulation.run(tried(synod(deviations), seed).build(), seed);
             Dossier dossier = new Dossier(run.history(), run.trace());
             for (Checker checker : Checkers.GENERAL) {
-                Verdict verdict = PROMISES.contains(checker.name())
+                Verdict verdict = PROMISES.contains(checker.promise())
                         ? checker.judge(dossier)
                         : Verdict.valid("");
                 if (verdict.status() != Status.VALID || !verdict.tested()) {
-                    broken.putIfAbsent(checker.name(), "seed " + seed + ": " + verdict.reason());
+                    broken.putIfAbsent(
+                            checker.promise().key(), "seed " + seed + ": " + verdict.reason());
                 }
             }
             assertThat(run.history().count(Outcome.OK)).as("seed " + seed).isGreaterThan(50);

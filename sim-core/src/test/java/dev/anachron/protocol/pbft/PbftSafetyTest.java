@@ -15,6 +15,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.fault.byzantine.Behaviour;
 import dev.anachron.fault.byzantine.Byzantine;
 import dev.anachron.history.Outcome;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
@@ -37,15 +38,15 @@ class PbftSafetyTest {
     private static final long SEEDS = Long.getLong(
             "anachron.seeds", Boolean.getBoolean("anachron.sample") ? 20 : SampleSize.of(2, 60));
 
-    private static final List<String> PROMISES = List.of(
-            "agreement",
-            "durability",
-            "election-safety",
-            "integrity",
-            "linearizable",
-            "state-machine-safety",
-            "termination",
-            "validity");
+    private static final List<Promise> PROMISES = List.of(
+            Promise.AGREEMENT,
+            Promise.DURABILITY,
+            Promise.ELECTION_SAFETY,
+            Promise.INTEGRITY,
+            Promise.LINEARIZABLE,
+            Promise.STATE_MACHINE_SAFETY,
+            Promise.TERMINATION,
+            Promise.VALIDITY);
 
     private static Setups replicas(String... bugs) {
         return Replicas.of(4, bugs)
@@ -80,10 +81,10 @@ class PbftSafetyTest {
         Run run = Simulation.run(setups.build(), seed);
         Dossier dossier = new Dossier(run.history(), run.trace());
         for (Checker checker : Checkers.GENERAL) {
-            if (PROMISES.contains(checker.name())) {
+            if (PROMISES.contains(checker.promise())) {
                 Verdict verdict = checker.judge(dossier);
                 if (verdict.status() != Status.VALID || !verdict.tested()) {
-                    broken.put(checker.name(), "seed " + seed + ": " + verdict.reason());
+                    broken.put(checker.promise().key(), "seed " + seed + ": " + verdict.reason());
                 }
             }
         }

@@ -13,6 +13,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.fault.membership.Transfer;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Fact;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
@@ -29,13 +30,13 @@ import net.jqwik.api.Tag;
 /** A primary-backup store under random partitions, crashes, pauses and loss, over a hundred seeds. */
 @Tag("long")
 class PrimaryBackupSafetyTest {
-    private static final List<String> SAFETY = List.of(
-            "election-safety",
-            "leader-append-only",
-            "log-matching",
-            "leader-completeness",
-            "state-machine-safety",
-            "durability");
+    private static final List<Promise> SAFETY = List.of(
+            Promise.ELECTION_SAFETY,
+            Promise.LEADER_APPEND_ONLY,
+            Promise.LOG_MATCHING,
+            Promise.LEADER_COMPLETENESS,
+            Promise.STATE_MACHINE_SAFETY,
+            Promise.DURABILITY);
 
     /** By a mapping that {@link Stores#values} gave. */
     private static Setups store(Map<String, Object> settings) {
@@ -54,7 +55,7 @@ class PrimaryBackupSafetyTest {
         return broken(SAFETY, deviations);
     }
 
-    private static SortedMap<String, Integer> broken(List<String> promises, Object... deviations) {
+    private static SortedMap<String, Integer> broken(List<Promise> promises, Object... deviations) {
         return broken(promises, seed -> RandomFaults.onto(store(Stores.values(deviations)), seed));
     }
 
@@ -63,16 +64,16 @@ class PrimaryBackupSafetyTest {
     }
 
     private static SortedMap<String, Integer> broken(
-            List<String> promises, LongFunction<Setups> bySeed) {
+            List<Promise> promises, LongFunction<Setups> bySeed) {
         SortedMap<String, Integer> broken = new TreeMap<>();
         for (long seed = 1; seed <= SampleSize.of(4, 100); seed++) {
             Run run = Simulation.run(bySeed.apply(seed).build(), seed);
             for (Checker checker : Checkers.GENERAL) {
-                if (promises.contains(checker.name())
+                if (promises.contains(checker.promise())
                         && checker.check(new Dossier(run.history(), run.trace()))
                                         .status()
                                 != Status.VALID) {
-                    broken.merge(checker.name(), 1, Integer::sum);
+                    broken.merge(checker.promise().key(), 1, Integer::sum);
                 }
             }
         }

@@ -16,6 +16,7 @@ import dev.anachron.client.SessionRules;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
@@ -31,8 +32,11 @@ import net.jqwik.api.Tag;
 /** A store without a leader under random partitions, crashes, pauses and loss, over a hundred seeds. */
 @Tag("long")
 class QuorumSafetyTest {
-    private static final List<String> PROMISES =
-            List.of("linearizable", "monotonic-reads", "read-your-writes", "durability");
+    private static final List<Promise> PROMISES = List.of(
+            Promise.LINEARIZABLE,
+            Promise.MONOTONIC_READS,
+            Promise.READ_YOUR_WRITES,
+            Promise.DURABILITY);
 
     /** The promises that were broken in some of a hundred runs, and in how many. */
     private static SortedMap<String, Integer> broken(Map<String, Object> settings) {
@@ -40,11 +44,11 @@ class QuorumSafetyTest {
         for (long seed = 1; seed <= SampleSize.of(10, 100); seed++) {
             Run run = run(seed, settings);
             for (Checker checker : Checkers.GENERAL) {
-                if (PROMISES.contains(checker.name())
+                if (PROMISES.contains(checker.promise())
                         && checker.check(new Dossier(run.history(), run.trace()))
                                         .status()
                                 != Status.VALID) {
-                    broken.merge(checker.name(), 1, Integer::sum);
+                    broken.merge(checker.promise().key(), 1, Integer::sum);
                 }
             }
         }

@@ -13,6 +13,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.fault.membership.Membership;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Brief;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.SampleSize;
@@ -27,13 +28,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RaftDeployedSafetyTest {
     private static final int SEEDS = SampleSize.of(2, 40);
 
-    private static final List<String> PROMISES = List.of(
-            "election-safety",
-            "log-matching",
-            "leader-completeness",
-            "state-machine-safety",
-            "durability",
-            "linearizable");
+    private static final List<Promise> PROMISES = List.of(
+            Promise.ELECTION_SAFETY,
+            Promise.LOG_MATCHING,
+            Promise.LEADER_COMPLETENESS,
+            Promise.STATE_MACHINE_SAFETY,
+            Promise.DURABILITY,
+            Promise.LINEARIZABLE);
 
     enum Kind {
         LEARNERS,
@@ -92,10 +93,10 @@ class RaftDeployedSafetyTest {
             Run run = Simulation.run(RandomFaults.crashes(setups, seed).build(), seed);
             Dossier dossier = new Dossier(run.history(), run.trace());
             for (Checker checker : Checkers.GENERAL) {
-                if (PROMISES.contains(checker.name())) {
+                if (PROMISES.contains(checker.promise())) {
                     Verdict verdict = checker.check(dossier);
                     assertThat(verdict.status())
-                            .as("%s, seed %d: %s", checker.name(), seed, verdict.reason())
+                            .as("%s, seed %d: %s", checker.promise().key(), seed, verdict.reason())
                             .isEqualTo(Status.VALID);
                 }
             }

@@ -19,6 +19,7 @@ import dev.anachron.protocol.raft.LogEntry.Configuration;
 import dev.anachron.protocol.raft.RaftMessage.TimeoutNow;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Spelling;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
@@ -37,14 +38,14 @@ import net.jqwik.api.Tag;
  */
 @Tag("long")
 class RaftExtensionsSafetyTest {
-    private static final List<String> PROMISES = List.of(
-            "election-safety",
-            "leader-append-only",
-            "log-matching",
-            "leader-completeness",
-            "state-machine-safety",
-            "durability",
-            "linearizable");
+    private static final List<Promise> PROMISES = List.of(
+            Promise.ELECTION_SAFETY,
+            Promise.LEADER_APPEND_ONLY,
+            Promise.LOG_MATCHING,
+            Promise.LEADER_COMPLETENESS,
+            Promise.STATE_MACHINE_SAFETY,
+            Promise.DURABILITY,
+            Promise.LINEARIZABLE);
 
     private static final long SEEDS_TO_CATCH_A_BUG = 100;
 
@@ -101,10 +102,10 @@ class RaftExtensionsSafetyTest {
     private static List<String> broken(Run run) {
         List<String> broken = new ArrayList<>();
         for (Checker checker : Checkers.GENERAL) {
-            if (PROMISES.contains(checker.name())) {
+            if (PROMISES.contains(checker.promise())) {
                 Verdict verdict = checker.check(new Dossier(run.history(), run.trace()));
                 if (verdict.status() != Status.VALID) {
-                    broken.add(checker.name() + ": " + verdict.reason());
+                    broken.add(checker.promise().key() + ": " + verdict.reason());
                 }
             }
         }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Latency;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Status;
@@ -14,6 +13,7 @@ import dev.anachron.fault.Filter;
 import dev.anachron.fault.link.Corrupt;
 import dev.anachron.fault.link.LinkFault;
 import dev.anachron.observation.FaultReport;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.Setups;
 import java.util.List;
@@ -29,14 +29,14 @@ import net.jqwik.api.constraints.LongRange;
 @Tag("long")
 class RaftNetworkFaultsTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
-    private static final List<String> PROMISES = List.of(
-            "election-safety",
-            "leader-append-only",
-            "log-matching",
-            "leader-completeness",
-            "state-machine-safety",
-            "durability",
-            "linearizable");
+    private static final List<Promise> PROMISES = List.of(
+            Promise.ELECTION_SAFETY,
+            Promise.LEADER_APPEND_ONLY,
+            Promise.LOG_MATCHING,
+            Promise.LEADER_COMPLETENESS,
+            Promise.STATE_MACHINE_SAFETY,
+            Promise.DURABILITY,
+            Promise.LINEARIZABLE);
 
     private static Setups raft() {
         return Setups.raft(5)
@@ -48,11 +48,11 @@ class RaftNetworkFaultsTest {
 
     private static List<String> broken(Run run) {
         return Checkers.GENERAL.stream()
-                .filter(checker -> PROMISES.contains(checker.name()))
+                .filter(checker -> PROMISES.contains(checker.promise()))
                 .filter(checker ->
                         checker.check(new Dossier(run.history(), run.trace())).status()
                                 != Status.VALID)
-                .map(Checker::name)
+                .map(checker -> checker.promise().key())
                 .toList();
     }
 

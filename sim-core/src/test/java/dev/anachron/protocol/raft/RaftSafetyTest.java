@@ -13,6 +13,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.fault.partition.Partition;
 import dev.anachron.spi.Spelling;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
@@ -31,13 +32,13 @@ import net.jqwik.api.constraints.LongRange;
  */
 @Tag("long")
 class RaftSafetyTest {
-    private static final List<String> SAFETY = List.of(
-            "election-safety",
-            "leader-append-only",
-            "log-matching",
-            "leader-completeness",
-            "state-machine-safety",
-            "durability");
+    private static final List<Promise> SAFETY = List.of(
+            Promise.ELECTION_SAFETY,
+            Promise.LEADER_APPEND_ONLY,
+            Promise.LOG_MATCHING,
+            Promise.LEADER_COMPLETENESS,
+            Promise.STATE_MACHINE_SAFETY,
+            Promise.DURABILITY);
 
     private static final long SEEDS_TO_CATCH_A_BUG = 200;
 
@@ -55,40 +56,42 @@ class RaftSafetyTest {
         return Simulation.run(RandomFaults.onto(setups, seed).build(), seed);
     }
 
-    private static List<String> broken(Run run, List<String> promises) {
+    private static List<String> broken(Run run, List<Promise> promises) {
         List<String> broken = new ArrayList<>();
         for (Checker checker : Checkers.GENERAL) {
-            if (promises.contains(checker.name())) {
+            if (promises.contains(checker.promise())) {
                 Verdict verdict = checker.check(new Dossier(run.history(), run.trace()));
                 if (verdict.status() != Status.VALID) {
-                    broken.add(checker.name() + ": " + verdict.reason());
+                    broken.add(checker.promise().key() + ": " + verdict.reason());
                 }
             }
         }
         return broken;
     }
 
-    private static List<String> and(List<String> promises, String another) {
-        List<String> all = new ArrayList<>(promises);
+    private static List<Promise> and(List<Promise> promises, Promise another) {
+        List<Promise> all = new ArrayList<>(promises);
         all.add(another);
         return all;
     }
 
     @Property(tries = 60, seed = "20261121")
     void readIndexKeepsEveryPromise(@ForAll @LongRange(min = 1, max = 1_000_000) long seed) {
-        assertThat(broken(run(seed, "read-index"), and(SAFETY, "linearizable"))).isEmpty();
+        assertThat(broken(run(seed, "read-index"), and(SAFETY, Promise.LINEARIZABLE)))
+                .isEmpty();
     }
 
     @Property(tries = 60, seed = "20261121")
     void readsThroughTheLogKeepEveryPromise(
             @ForAll @LongRange(min = 1, max = 1_000_000) long seed) {
-        assertThat(broken(run(seed, "log"), and(SAFETY, "linearizable"))).isEmpty();
+        assertThat(broken(run(seed, "log"), and(SAFETY, Promise.LINEARIZABLE))).isEmpty();
     }
 
     @Property(tries = 60, seed = "20261121")
     void leasesKeepEveryPromiseWhileClocksAreRight(
             @ForAll @LongRange(min = 1, max = 1_000_000) long seed) {
-        assertThat(broken(run(seed, "lease"), and(SAFETY, "linearizable"))).isEmpty();
+        assertThat(broken(run(seed, "lease"), and(SAFETY, Promise.LINEARIZABLE)))
+                .isEmpty();
     }
 
     @Property(tries = 60, seed = "20261121")
@@ -108,7 +111,7 @@ class RaftSafetyTest {
 
     @Property(tries = 60, seed = "20261121")
     void faultyMachinesBreakNothing(@ForAll @LongRange(min = 1, max = 1_000_000) long seed) {
-        assertThat(broken(onFaultyMachines(seed, 0), and(SAFETY, "linearizable")))
+        assertThat(broken(onFaultyMachines(seed, 0), and(SAFETY, Promise.LINEARIZABLE)))
                 .isEmpty();
     }
 
@@ -118,7 +121,7 @@ class RaftSafetyTest {
         int broken = 0;
         for (long seed = 1; seed <= 60; seed++) {
             Run run = onFaultyMachines(seed, SimTime.millis(200));
-            broken += broken(run, List.of("durability")).isEmpty() ? 0 : 1;
+            broken += broken(run, List.of(Promise.DURABILITY)).isEmpty() ? 0 : 1;
         }
         assertThat(broken).isPositive();
     }
@@ -132,9 +135,9 @@ class RaftSafetyTest {
         for (long seed = 1; seed <= SampleSize.of(20, 1000); seed++) {
             Run safe = run(seed, "read-index");
             unsafe += broken(safe, SAFETY).isEmpty() ? 0 : 1;
-            notLinearizable += broken(safe, List.of("linearizable")).isEmpty() ? 0 : 1;
+            notLinearizable += broken(safe, List.of(Promise.LINEARIZABLE)).isEmpty() ? 0 : 1;
             notLinearizableLocal +=
-                    broken(run(seed, "local"), List.of("linearizable")).isEmpty() ? 0 : 1;
+                    broken(run(seed, "local"), List.of(Promise.LINEARIZABLE)).isEmpty() ? 0 : 1;
         }
         System.out.println("1,000 seeds of random faults on Raft: with read-index " + unsafe
                 + " break a safety property and " + notLinearizable
@@ -171,7 +174,7 @@ class RaftSafetyTest {
     @Example
     void theSameCrashesHarmNobodyWhoKeepsTheRules() {
         for (long seed = 1; seed <= 150; seed++) {
-            assertThat(broken(crashes(seed, List.of()), and(SAFETY, "linearizable")))
+            assertThat(broken(crashes(seed, List.of()), and(SAFETY, Promise.LINEARIZABLE)))
                     .as("seed %d", seed)
                     .isEmpty();
         }
@@ -196,7 +199,7 @@ class RaftSafetyTest {
     @Property(tries = 40, seed = "20261121")
     void veryLateMessagesConfirmNothing(@ForAll @LongRange(min = 1, max = 100_000) long seed) {
         for (String reads : List.of("read-index", "lease")) {
-            assertThat(broken(slow(seed, reads, List.of()), and(SAFETY, "linearizable")))
+            assertThat(broken(slow(seed, reads, List.of()), and(SAFETY, Promise.LINEARIZABLE)))
                     .as(reads)
                     .isEmpty();
         }
@@ -204,7 +207,7 @@ class RaftSafetyTest {
 
     private static long firstSeedThatCatches(LongFunction<Run> runs) {
         for (long seed = 1; seed <= SEEDS_TO_CATCH_A_BUG; seed++) {
-            if (!broken(runs.apply(seed), and(SAFETY, "linearizable")).isEmpty()) {
+            if (!broken(runs.apply(seed), and(SAFETY, Promise.LINEARIZABLE)).isEmpty()) {
                 return seed;
             }
         }

@@ -13,6 +13,7 @@ import dev.anachron.client.ClientSettings.Pace;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.fault.process.Pause;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.Brief;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.SampleSize;
@@ -44,13 +45,13 @@ class SessionsTest {
     /** The last fault has ended by then, and so have the sessions that it cut off. */
     private static final long SERVED_AGAIN = SimTime.millis(7500);
 
-    private static final List<String> PROMISES = List.of(
-            "durability",
-            "log-matching",
-            "mutual-exclusion",
-            "session-lifetime",
-            "single-system-image",
-            "state-machine-safety");
+    private static final List<Promise> PROMISES = List.of(
+            Promise.DURABILITY,
+            Promise.LOG_MATCHING,
+            Promise.MUTUAL_EXCLUSION,
+            Promise.SESSION_LIFETIME,
+            Promise.SINGLE_SYSTEM_IMAGE,
+            Promise.STATE_MACHINE_SAFETY);
 
     static Setups trouble(String kind, long seed, IntFunction<Setups> clients) {
         return switch (kind) {
@@ -119,7 +120,7 @@ class SessionsTest {
             for (Checker checker : checkers()) {
                 Verdict verdict = checker.check(dossier);
                 if (verdict.status() != Status.VALID) {
-                    broken.add(seed + " " + checker.name() + ": " + verdict.reason());
+                    broken.add(seed + " " + checker.promise().key() + ": " + verdict.reason());
                 }
             }
             if (run.history().operations().stream()
@@ -132,7 +133,7 @@ class SessionsTest {
 
     private static List<Checker> checkers() {
         return Stream.concat(Checkers.GENERAL.stream(), Checkers.OF_COORDINATION.stream())
-                .filter(checker -> PROMISES.contains(checker.name()))
+                .filter(checker -> PROMISES.contains(checker.promise()))
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
+import dev.anachron.subject.Promise;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.SampleSize;
 import dev.anachron.testing.Setups;
@@ -26,14 +27,14 @@ import net.jqwik.api.Tag;
  */
 @Tag("long")
 class ZabSafetyTest {
-    private static final List<String> SAFETY = List.of(
-            "election-safety",
-            "leader-append-only",
-            "log-matching",
-            "leader-completeness",
-            "state-machine-safety",
-            "durability",
-            "linearizable");
+    private static final List<Promise> SAFETY = List.of(
+            Promise.ELECTION_SAFETY,
+            Promise.LEADER_APPEND_ONLY,
+            Promise.LOG_MATCHING,
+            Promise.LEADER_COMPLETENESS,
+            Promise.STATE_MACHINE_SAFETY,
+            Promise.DURABILITY,
+            Promise.LINEARIZABLE);
 
     /** Of some ninety operations that three clients begin in a second. */
     private static final int ANSWERS_IN_THE_LAST_SECOND = 40;
@@ -61,9 +62,9 @@ class ZabSafetyTest {
             Run run = Simulation.run(bySeed.apply(seed).build(), seed);
             Dossier dossier = new Dossier(run.history(), run.trace());
             for (Checker checker : Checkers.GENERAL) {
-                if (SAFETY.contains(checker.name())
+                if (SAFETY.contains(checker.promise())
                         && checker.check(dossier).status() != Status.VALID) {
-                    broken.merge(checker.name(), 1, Integer::sum);
+                    broken.merge(checker.promise().key(), 1, Integer::sum);
                 }
             }
             if (answersInTheLastSecond(run) < ANSWERS_IN_THE_LAST_SECOND) {

@@ -4,6 +4,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Judged;
 import dev.anachron.report.harm.ShownFinding;
 import dev.anachron.report.text.Texts;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -51,9 +52,9 @@ public abstract class Chart extends ChartKind {
 
     /** The texts around a chart. Its title is the run's finding if the chart shows that measure, and otherwise the chart's name. */
     protected Figure.Heading heading(
-            Judged judged, Predicate<String> shows, List<String> details, String notice) {
+            Judged judged, Predicate<Subject> shows, List<String> details, String notice) {
         return ShownFinding.of(judged)
-                .filter(finding -> shows.test(finding.checker()))
+                .filter(finding -> shows.test(finding.subject()))
                 .map(finding -> findingHeading(judged, finding.verdict().reason(), details, notice))
                 .orElseGet(() -> TitleWords.heading("", title(judged), details, notice));
     }

@@ -10,7 +10,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.ReplicationClaim;
@@ -107,7 +106,7 @@ public record Decisive(long atNanos, String words) {
     public static String broken(Judged judged) {
         return ShownFinding.of(judged)
                 .map(finding -> judged.findings().contains(finding)
-                        ? PromiseNouns.of(finding.checker()) + " is violated"
+                        ? finding.subject().noun() + " is violated"
                         : finding.verdict().reason())
                 .orElse("");
     }

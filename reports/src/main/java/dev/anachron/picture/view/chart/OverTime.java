@@ -1,7 +1,6 @@
 package dev.anachron.picture.view.chart;
 
 import dev.anachron.base.Interval;
-import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
@@ -18,6 +17,7 @@ import dev.anachron.report.text.Texts;
 import dev.anachron.report.violation.Proof;
 import dev.anachron.report.violation.SimilarViolations;
 import dev.anachron.spi.Spelling;
+import dev.anachron.subject.Measuring;
 import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ public final class OverTime {
 
     /** The numbers of the operations that prove the violations which a table names. Stale reads stand out anyway. */
     public static Set<Integer> violating(Judged judged) {
-        return BrokenPromises.named(Findings.names(judged.findings(), Status.INVALID)).stream()
+        return BrokenPromises.named(Findings.subjects(judged.findings(), Status.INVALID)).stream()
                 .flatMap(promise -> Findings.named(judged, promise).stream())
                 .flatMap(finding -> new Proof(judged, finding).wrong().stream())
                 .filter(wrong ->

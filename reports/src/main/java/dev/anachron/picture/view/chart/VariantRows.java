@@ -76,7 +76,7 @@ public record VariantRows(
                         .forEach(row -> lines.add(new Line(phase, row, kind)));
             }
         }
-        boolean writes = OperationLatency.named(report.summary().subject().key())
+        boolean writes = OperationLatency.of(report.summary().subject())
                 .filter(latency -> !latency.reads())
                 .isPresent();
         return new VariantRows(

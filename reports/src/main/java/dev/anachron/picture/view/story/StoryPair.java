@@ -13,6 +13,7 @@ import dev.anachron.report.measure.OfferedLoad;
 import dev.anachron.report.story.Stories;
 import dev.anachron.report.summary.RunSummary;
 import dev.anachron.spi.RoleKind;
+import dev.anachron.subject.Trait;
 import dev.anachron.trace.States;
 
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ public sealed interface StoryPair {
         private static Optional<StoryPair> of(Rivals two, List<Claim> bad, List<Claim> good) {
             return OutageScene.ofStory(two.failure(), bad)
                     .or(() -> Optional.of(two.failure().dossier())
-                            .filter(run -> two.subject().isOfWholeRun())
+                            .filter(run -> two.subject().has(Trait.OF_WHOLE_RUN))
                             .map(OutageScene::ofWholeRun))
                     // Without faults, leaders and candidates, nothing would show why clients
                     // waited.

@@ -2,7 +2,6 @@ package dev.anachron.picture.view.summary;
 
 import dev.anachron.base.Interval;
 import dev.anachron.base.Lists;
-import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
@@ -12,6 +11,7 @@ import dev.anachron.picture.model.TextStyle;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
 import dev.anachron.player.Highlights;
+import dev.anachron.subject.Measuring;
 
 import java.util.Comparator;
 import java.util.List;

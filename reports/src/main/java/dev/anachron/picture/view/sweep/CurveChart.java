@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.sweep;
 
+import dev.anachron.check.Measures;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.Row;
 import dev.anachron.picture.figure.Axis;
@@ -9,14 +10,11 @@ import dev.anachron.picture.figure.Series.Pen;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.report.Known;
-import dev.anachron.report.Subject;
 import dev.anachron.report.text.Texts;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Factor;
 import dev.anachron.sweep.Quantity;
-import dev.anachron.sweep.TableNumbers;
 import dev.anachron.sweep.Tally;
 
 import java.util.ArrayDeque;
@@ -167,8 +165,8 @@ final class CurveChart {
     /** The share of stale reads, to be shown beside a latency; empty if no read was stale. */
     private static String stale(Estimate estimate) {
         return estimate.tally()
-                .total(Subject.named(TableNumbers.selected(
-                        Known.STALE_SHARE.key(), estimate.quantity().clients())))
+                .total(Measures.selected(
+                        Measures.STALE_SHARE, estimate.quantity().clients()))
                 .filter(share -> estimate.quantity().latency().isPresent() && share.value() > 0)
                 .map(share -> Row.percent(share.value()) + " stale")
                 .orElse("");

@@ -1,7 +1,7 @@
 package dev.anachron.picture.view.sweep;
 
 import dev.anachron.base.Counts;
-import dev.anachron.check.SelectedMeasure;
+import dev.anachron.check.Measures;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.model.Drawing;
@@ -10,6 +10,7 @@ import dev.anachron.report.Grouping;
 import dev.anachron.report.text.Texts;
 import dev.anachron.report.warning.EarlyFault;
 import dev.anachron.report.warning.Warning;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Curves;
 import dev.anachron.sweep.Estimate;
@@ -53,7 +54,8 @@ public final class SweepCharts {
                 .filter(estimate -> Double.isFinite(estimate.amount().value()))
                 .count();
         summary.curves().asked().stream()
-                .filter(curve -> curve.quantity().name().equals("throughput") && latencies > 1)
+                .filter(curve ->
+                        curve.quantity().subject().is(Measures.THROUGHPUT) && latencies > 1)
                 .forEach(all::latencyAgainst);
         return all.charts;
     }
@@ -74,7 +76,7 @@ public final class SweepCharts {
     private boolean hasCurve() {
         Quantity answer = summary.curves().answer().quantity();
         return !summary.variables().factors().isEmpty()
-                || (!summary.variables().about().isEmpty() && !answer.isChance())
+                || (!summary.variables().about().is(Subject.NONE) && !answer.isChance())
                 || summary.table().rows().isEmpty();
     }
 
@@ -90,7 +92,7 @@ public final class SweepCharts {
                                 .anyMatch(
                                         other -> wholeMeasure(other).equals(wholeMeasure(curve))));
         Grouping.by(further, SweepCharts::wholeMeasure)
-                .forEach((measure, ofClients) -> draw("curve-" + measure, "", ofClients));
+                .forEach((measure, ofClients) -> draw("curve-" + measure.key(), "", ofClients));
     }
 
     /** The name of the chart that a reader should see first. Without a varied number, the dot plot comes first if it shows the subject. */
@@ -100,7 +102,7 @@ public final class SweepCharts {
                         .anyMatch(column -> column.shows(summary.tables().subject()));
         return summary.table().rows().isEmpty()
                         || (!plotted
-                                && !summary.variables().about().isEmpty()
+                                && !summary.variables().about().is(Subject.NONE)
                                 && !summary.variables().factors().isEmpty())
                 ? CURVE
                 : OVERVIEW;
@@ -132,8 +134,8 @@ public final class SweepCharts {
         return String.join(" ", Warning.sentences(byName));
     }
 
-    private static String wholeMeasure(Curve curve) {
-        return SelectedMeasure.wholeOf(curve.quantity().name());
+    private static Subject wholeMeasure(Curve curve) {
+        return curve.quantity().subject().whole();
     }
 
     /** One measure of several clients or regions shares a chart. */

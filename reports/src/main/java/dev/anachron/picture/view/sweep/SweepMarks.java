@@ -1,7 +1,6 @@
 package dev.anachron.picture.view.sweep;
 
 import dev.anachron.check.FailureCount;
-import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.Row;
 import dev.anachron.picture.figure.Series;
@@ -11,6 +10,7 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.report.harm.BrokenPromises;
 import dev.anachron.report.search.SearchOutcome;
 import dev.anachron.report.text.Texts;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Tally;
 
@@ -42,7 +42,7 @@ final class SweepMarks {
     private final List<Series.Point> unanswered = new ArrayList<>();
     private final List<Series.Point> violationPoints = new ArrayList<>();
     /** The promises that broke at every one of the {@code violationPoints}. */
-    private final Set<String> commonPromises = new TreeSet<>();
+    private final Set<Subject> commonPromises = new TreeSet<>();
 
     /** The share of failed requests at the latest point of the current line, in steps from 0 to {@link #SHARE_STEPS}. */
     private long latestStep = FEW_FAILED;
@@ -113,7 +113,7 @@ final class SweepMarks {
     }
 
     private void markViolations(Estimate estimate, Vertex at) {
-        Set<String> promises = estimate.tally().violated().keySet();
+        Set<Subject> promises = estimate.tally().violated().keySet();
         if (!promises.isEmpty() && !estimate.quantity().isChance()) {
             if (violationPoints.isEmpty()) {
                 commonPromises.addAll(promises);
@@ -134,7 +134,7 @@ final class SweepMarks {
                     "violated "
                             + commonPromises.stream()
                                     .min(BrokenPromises.gravestFirst())
-                                    .map(PromiseNouns::of)
+                                    .map(Subject::noun)
                                     .orElse("a promise")
                             + " (no mark: none seen)",
                     Role.VIOLATION,

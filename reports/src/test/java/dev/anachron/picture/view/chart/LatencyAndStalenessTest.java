@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Interval;
-import dev.anachron.base.Measuring;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.requests.RequestAccount;
@@ -29,6 +28,7 @@ import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Settings;
+import dev.anachron.subject.Measuring;
 import dev.anachron.trace.Aftermath;
 import dev.anachron.trace.Allowances;
 import dev.anachron.trace.CheckedSteps;

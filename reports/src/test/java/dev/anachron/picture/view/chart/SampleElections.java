@@ -13,6 +13,9 @@ import static dev.anachron.picture.view.chart.SampleRuns.report;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.measure.ElectionTime;
 import dev.anachron.engine.Run;
 import dev.anachron.report.Judged;
@@ -67,8 +70,11 @@ public final class SampleElections {
                                 .map(i -> i < 990 ? SimTime.millis(i) / 100 : SimTime.millis(10))
                                 .toArray(),
                         List.of(
-                                new Published("fresh-at.1ms", 12, "a paper"),
-                                new Published("fresh-after.p999.swept", 9, "a paper"))),
+                                new Published(SubjectNames.parse("fresh-at.1ms"), 12, "a paper"),
+                                new Published(
+                                        SubjectNames.parse("fresh-after.p999.swept"),
+                                        9,
+                                        "a paper"))),
                 probed("strict", new long[] {-1, 0}, List.of()));
     }
 
@@ -100,9 +106,7 @@ public final class SampleElections {
                         List.of()),
                 probed,
                 List.of(),
-                List.of(
-                        new Judged.Measured("latency.read.p50", "", "ms", 2),
-                        new Judged.Measured("latency.write.p50", "", "ms", 3)),
+                List.of(number("latency.read.p50", 2), number("latency.write.p50", 3)),
                 List.of());
     }
 
@@ -121,7 +125,7 @@ public final class SampleElections {
         Judged run = judged(name, List.of(), List.of(), List.of());
         List<Expectation> expected = numbers.keySet().stream()
                 .map(measure -> new Expectation(
-                        measure,
+                        SubjectNames.parse(measure),
                         new Expectation.Compares(Expectation.Relation.MORE, 0),
                         measure + ": > 0"))
                 .toList();
@@ -130,20 +134,21 @@ public final class SampleElections {
                 run.run(),
                 List.of(),
                 numbers.entrySet().stream()
-                        .map(one -> new Judged.Measured(
-                                one.getKey(),
-                                "",
-                                one.getKey().equals("elections") ? "" : "ms",
-                                one.getValue()))
+                        .map(one -> number(one.getKey(), one.getValue()))
                         .toList(),
                 List.of());
     }
 
+    private static Judged.Measured number(String key, double value) {
+        return new Judged.Measured(
+                Measures.named(key).orElseThrow(), "", Measurement.exactly(value));
+    }
+
     private static List<Published> published(double median, double longest, double mean) {
         return List.of(
-                new Published("election-time.p50", median, "a paper"),
-                new Published("election-time.max", longest, "a paper"),
-                new Published("election-time.mean", mean, "a paper"));
+                new Published(SubjectNames.parse("election-time.p50"), median, "a paper"),
+                new Published(SubjectNames.parse("election-time.max"), longest, "a paper"),
+                new Published(SubjectNames.parse("election-time.mean"), mean, "a paper"));
     }
 
     private static Judged elections(String name, List<Published> published, List<Long> millis) {
@@ -164,7 +169,7 @@ public final class SampleElections {
         }
         Judged run = judged(name, List.of(), events, List.of());
         Expectation expected = new Expectation(
-                "election-time.p50",
+                SubjectNames.parse("election-time.p50"),
                 new Expectation.Near(180, 0.06),
                 "election-time.p50: 180ms ± 6%");
         Scenario.Variant variant = new Scenario.Variant(
@@ -179,9 +184,7 @@ public final class SampleElections {
                 List.of());
         List<Judged.Measured> measures = ElectionTime.ALL.stream()
                 .map(measure -> new Judged.Measured(
-                        measure.name(),
-                        measure.summary(),
-                        measure.unit(),
+                        measure,
                         measure.measure(
                                 new Dossier(run.run().history(), run.run().trace()))))
                 .toList();

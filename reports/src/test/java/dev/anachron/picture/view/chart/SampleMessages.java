@@ -23,6 +23,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Stored.Holding;
 import dev.anachron.spi.NodeState.Meaning;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent;
@@ -89,7 +90,7 @@ public final class SampleMessages {
         return new Judged(
                 judged.variant(),
                 judged.run().with(states),
-                List.of(finding("leader-completeness", lost)),
+                List.of(finding(Promise.LEADER_COMPLETENESS, lost)),
                 List.of(),
                 List.of());
     }
@@ -134,7 +135,7 @@ public final class SampleMessages {
         return new Judged(
                 judged.variant(),
                 judged.run().with(states),
-                List.of(finding("linearizable", wrong)),
+                List.of(finding(Promise.LINEARIZABLE, wrong)),
                 List.of(),
                 List.of());
     }

@@ -22,6 +22,7 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Settings;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -38,8 +39,8 @@ final class SampleParts {
 
     private SampleParts() {}
 
-    static Judged.Finding finding(String checker, Verdict verdict) {
-        return new Judged.Finding(checker, "", verdict);
+    static Judged.Finding finding(Promise promise, Verdict verdict) {
+        return new Judged.Finding(promise, "", verdict);
     }
 
     record Beat() implements Message {

@@ -29,6 +29,7 @@ import dev.anachron.report.content.Report;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Told;
 import dev.anachron.spi.NodeState;
+import dev.anachron.subject.Promise;
 import dev.anachron.trace.States;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -141,18 +142,18 @@ public final class SampleRuns {
     public static Judged verdicts() {
         Judged busy = busy();
         List<Judged.Finding> findings = List.of(
-                finding("linearizable", Verdict.invalid("It is not.", List.of())),
-                finding("sequential", Verdict.invalid("It is not.", List.of())),
-                finding("causal", Verdict.invalid("It is not.", List.of())),
-                finding("causal-convergence", Verdict.invalid("It is not.", List.of())),
-                finding("pram", Verdict.invalid("It is not.", List.of())),
-                finding("monotonic-reads", Verdict.invalid("It is not.", List.of())),
-                finding("read-your-writes", Verdict.valid("Fine.")),
-                finding("monotonic-writes", Verdict.untested("Fine.")),
-                finding("writes-follow-reads", Verdict.valid("Fine.")),
-                finding("consistent-prefix", Verdict.unknown("The budget ended.")),
-                finding("regular", Verdict.invalid("It is not.", List.of())),
-                finding("safe", Verdict.valid("Fine.")));
+                finding(Promise.LINEARIZABLE, Verdict.invalid("It is not.", List.of())),
+                finding(Promise.SEQUENTIAL, Verdict.invalid("It is not.", List.of())),
+                finding(Promise.CAUSAL, Verdict.invalid("It is not.", List.of())),
+                finding(Promise.CAUSAL_CONVERGENCE, Verdict.invalid("It is not.", List.of())),
+                finding(Promise.PRAM, Verdict.invalid("It is not.", List.of())),
+                finding(Promise.MONOTONIC_READS, Verdict.invalid("It is not.", List.of())),
+                finding(Promise.READ_YOUR_WRITES, Verdict.valid("Fine.")),
+                finding(Promise.MONOTONIC_WRITES, Verdict.untested("Fine.")),
+                finding(Promise.WRITES_FOLLOW_READS, Verdict.valid("Fine.")),
+                finding(Promise.CONSISTENT_PREFIX, Verdict.unknown("The budget ended.")),
+                finding(Promise.REGULAR, Verdict.invalid("It is not.", List.of())),
+                finding(Promise.SAFE, Verdict.valid("Fine.")));
         return new Judged(busy.variant(), busy.run(), findings, List.of(), List.of());
     }
 
@@ -247,7 +248,7 @@ public final class SampleRuns {
                 new Judged(
                         small.variant(),
                         small.run(),
-                        List.of(finding("linearizable", wrong)),
+                        List.of(finding(Promise.LINEARIZABLE, wrong)),
                         List.of(),
                         List.of()),
                 judged("idle", List.of(), List.of(), List.of()));

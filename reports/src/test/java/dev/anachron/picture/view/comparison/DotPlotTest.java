@@ -5,6 +5,7 @@ import static dev.anachron.picture.view.comparison.SampleTables.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.anachron.check.SubjectNames;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.ComparisonTable;
 import dev.anachron.comparison.Phase;
@@ -15,7 +16,6 @@ import dev.anachron.comparison.Row.Stale;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Text;
-import dev.anachron.report.Subject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -263,7 +263,7 @@ class DotPlotTest {
 
     private static ResultTables asking(ComparisonTable table, String... subjects) {
         return new ResultTables(
-                table, List.of(), Stream.of(subjects).map(Subject::named).toList(), true);
+                table, List.of(), Stream.of(subjects).map(SubjectNames::parse).toList(), true);
     }
 
     private static Requests taking(double median, double p99) {

@@ -8,6 +8,8 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
 import dev.anachron.observation.SimulationException;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 
 import java.util.List;
 
@@ -19,7 +21,7 @@ final class CalmRun {
     private CalmRun() {}
 
     /** Whether it has an exception, stops serving, or breaks this promise or state machine safety. */
-    static boolean fails(PlainScenario scenario, String promise) {
+    static boolean fails(PlainScenario scenario, Subject promise) {
         Run run;
         try {
             run = Simulation.of(scenario.draft().setup().orElseThrow().lasting(NANOS), 1)
@@ -28,11 +30,11 @@ final class CalmRun {
             return true;
         }
         Dossier dossier = new Dossier(run.history(), run.trace());
-        List<String> judged =
-                List.of(promise, "state-machine-safety", Checkers.NO_EXCEPTIONS.name());
+        List<Subject> judged =
+                List.of(promise, Promise.STATE_MACHINE_SAFETY, Promise.NO_EXCEPTIONS);
         return !servesReadsAndWrites(run)
                 || Checkers.all().stream()
-                        .filter(checker -> judged.contains(checker.name()))
+                        .filter(checker -> judged.contains(checker.promise()))
                         .anyMatch(checker ->
                                 checker.judge(dossier).status() == Verdict.Status.INVALID);
     }

@@ -7,6 +7,7 @@ import dev.anachron.search.hunt.FailedRun;
 import dev.anachron.search.hunt.Hunt;
 import dev.anachron.search.hunt.Scope;
 import dev.anachron.search.parallel.ThisMachine;
+import dev.anachron.subject.Subject;
 import dev.anachron.sweep.Design.Part;
 
 import java.lang.management.ManagementFactory;
@@ -21,7 +22,7 @@ final class TimedHunt implements Hunt.Watcher {
     private final Consumer<String> report;
     private long runs;
     private boolean reported;
-    private String promise = "";
+    private Subject promise = Subject.NONE;
 
     TimedHunt(Job job, Consumer<String> report) {
         this.job = job;
@@ -39,8 +40,8 @@ final class TimedHunt implements Hunt.Watcher {
         end("survived", "-", "-");
     }
 
-    /** The promise that was broken; empty if there is none. */
-    synchronized String promise() {
+    /** The promise that was broken; {@link Subject#NONE} if there is none. */
+    synchronized Subject promise() {
         return promise;
     }
 
@@ -56,8 +57,9 @@ final class TimedHunt implements Hunt.Watcher {
     @Override
     public synchronized void seen(FailedRun failedRun) {
         FailureSignature symptom = failedRun.symptom();
-        promise = symptom.subject();
-        end("found", symptom.kind().name(), promise.isEmpty() ? symptom.reason() : promise);
+        promise = symptom.promise();
+        String subject = symptom.subject();
+        end("found", symptom.kind().name(), subject.isEmpty() ? symptom.reason() : subject);
     }
 
     private synchronized void end(String outcome, String kind, String subject) {

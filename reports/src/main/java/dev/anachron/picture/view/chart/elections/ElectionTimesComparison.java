@@ -2,6 +2,7 @@ package dev.anachron.picture.view.chart.elections;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measure;
 import dev.anachron.check.measure.ElectionTime;
 import dev.anachron.check.measure.ElectionTimes;
 import dev.anachron.check.measure.Percentile;
@@ -13,10 +14,10 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Subject;
 import dev.anachron.report.content.Report;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
+import dev.anachron.subject.Family;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -111,7 +112,7 @@ public final class ElectionTimesComparison extends Comparison {
                 .flatMap(variant -> Stream.concat(
                         variant.published().stream().map(Published::measure),
                         variant.expectations().stream().map(Expectation::subject)))
-                .anyMatch(measure -> Subject.named(measure).isElectionTime());
+                .anyMatch(measure -> measure.isIn(Family.ELECTION_TIME));
     }
 
     private static List<Curve> curves(Report report) {
@@ -170,7 +171,7 @@ public final class ElectionTimesComparison extends Comparison {
     private Series marks(Curve curve) {
         List<Series.Point> points = new ArrayList<>();
         for (Percentile quantile : QUANTILES) {
-            String measure = new ElectionTime(quantile).name();
+            Measure measure = new ElectionTime(quantile);
             curve.published().stream()
                     .filter(published ->
                             published.measure().equals(measure) && inside(published.value()))

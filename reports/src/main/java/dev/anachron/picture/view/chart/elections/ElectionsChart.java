@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Draws a mark for each candidacy and each won election over time, at the height of its term. */
 public final class ElectionsChart extends Chart {
+    public static final String NAME = "elections";
+
     /** The greatest number of winners that are named. */
     private static final int MAX_NAMED_WINNERS = 12;
 
@@ -43,7 +45,7 @@ public final class ElectionsChart extends Chart {
 
     public ElectionsChart() {
         super(
-                "elections",
+                NAME,
                 "Elections",
                 "Each hollow mark is a node that stood for election, each full one a node that won, as"
                         + " high as the term. Many hollow marks without a full one are elections without a"

@@ -11,6 +11,7 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
 import dev.anachron.report.harm.ShownFinding;
 import dev.anachron.report.text.Texts;
+import dev.anachron.subject.Subject;
 
 import java.util.Comparator;
 import java.util.List;
@@ -54,12 +55,12 @@ public final class LatencyChart extends Chart {
     public static boolean isAsked(OperationKind kind, List<Judged> variants) {
         return variants.stream()
                 .flatMap(judged -> ShownFinding.of(judged).stream())
-                .anyMatch(finding -> isLatency(kind, finding.checker()));
+                .anyMatch(finding -> isLatency(kind, finding.subject()));
     }
 
-    private static boolean isLatency(OperationKind kind, String measure) {
+    private static boolean isLatency(OperationKind kind, Subject measure) {
         return kind != OperationKind.LOCK
-                && OperationLatency.named(measure)
+                && OperationLatency.of(measure)
                         .filter(latency -> latency.reads() == (kind == OperationKind.READ))
                         .isPresent();
     }
@@ -69,7 +70,7 @@ public final class LatencyChart extends Chart {
         Figure band = new LatencyMarks(kind, judged, variants, groups)
                 .band(groups.names(), OverTime.LONGEST_NAME);
         String title = ShownFinding.of(judged)
-                .filter(finding -> isLatency(kind, finding.checker()))
+                .filter(finding -> isLatency(kind, finding.subject()))
                 .map(finding -> finding.verdict().reason())
                 .orElse(Texts.capital(kind.noun()) + " latency over time");
         boolean empty = RequestAccount.of(judged.dossier()).isEmpty();

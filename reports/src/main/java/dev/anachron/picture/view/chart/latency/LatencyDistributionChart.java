@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.chart.latency;
 
-import dev.anachron.check.measure.Waits;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
@@ -20,6 +19,7 @@ import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
+import dev.anachron.subject.Family;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -108,7 +108,7 @@ public final class LatencyDistributionChart extends Chart {
                 ? "no operation succeeded"
                 : "";
         return new Figure(
-                heading(judged, Waits::isLatency, details, notice),
+                heading(judged, subject -> subject.isIn(Family.LATENCY), details, notice),
                 new Axis.Numbers("percentile of operations", "", Scale.NINES, 0, LAST_PERCENTILE),
                 latency,
                 series,

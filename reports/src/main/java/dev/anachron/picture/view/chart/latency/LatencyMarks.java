@@ -3,6 +3,7 @@ package dev.anachron.picture.view.chart.latency;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measures;
 import dev.anachron.check.lock.LostUpdate;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.measure.LostUpdates;
@@ -246,7 +247,7 @@ public record LatencyMarks(
     }
 
     private List<Operation> lostWrites(List<String> groupNames) {
-        return Findings.number(judged, "lost-writes") > 0
+        return Findings.number(judged, Measures.LOST_WRITES) > 0
                 ? ofClients(Losses.writes(judged.dossier()), groupNames)
                 : List.of();
     }

@@ -48,7 +48,7 @@ public final class TimeSpentComparison extends Comparison {
 
     @Override
     public Optional<Figure> draw(Report report) {
-        boolean tail = OperationLatency.named(report.summary().subject().key())
+        boolean tail = OperationLatency.of(report.summary().subject())
                 .map(OperationLatency::percentile)
                 .filter(percentile -> percentile.perMille() > Percentile.P50.perMille())
                 .isPresent();

@@ -12,6 +12,8 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,20 +62,20 @@ public final class ConsistencyMapChart extends Chart {
     private static final Axis Y_AXIS = new Axis.Bare(-0.3, 4.3);
 
     /** The position of each model, chosen so that no line crosses a card. */
-    private static final Map<String, Series.Vertex> PLACES = Map.ofEntries(
-            place("linearizable", 5.4, 4),
-            place("sequential", 3.4, 3),
-            place("convergence", 6.4, 3),
-            place("regular", 8.9, 3),
-            place("causal", 1.4, 2),
-            place("causal-convergence", 4.3, 2),
-            place("consistent-prefix", 6.9, 2),
-            place("safe", 8.9, 2),
-            place("pram", 1.4, 1),
-            place("read-your-writes", 1.1, 0),
-            place("monotonic-reads", 3.4, 0),
-            place("monotonic-writes", 5.7, 0),
-            place("writes-follow-reads", 8.2, 0));
+    private static final Map<Promise, Series.Vertex> PLACES = Map.ofEntries(
+            place(Promise.LINEARIZABLE, 5.4, 4),
+            place(Promise.SEQUENTIAL, 3.4, 3),
+            place(Promise.CONVERGENCE, 6.4, 3),
+            place(Promise.REGULAR, 8.9, 3),
+            place(Promise.CAUSAL, 1.4, 2),
+            place(Promise.CAUSAL_CONVERGENCE, 4.3, 2),
+            place(Promise.CONSISTENT_PREFIX, 6.9, 2),
+            place(Promise.SAFE, 8.9, 2),
+            place(Promise.PRAM, 1.4, 1),
+            place(Promise.READ_YOUR_WRITES, 1.1, 0),
+            place(Promise.MONOTONIC_READS, 3.4, 0),
+            place(Promise.MONOTONIC_WRITES, 5.7, 0),
+            place(Promise.WRITES_FOLLOW_READS, 8.2, 0));
 
     public ConsistencyMapChart() {
         super(
@@ -87,16 +89,17 @@ public final class ConsistencyMapChart extends Chart {
 
     @Override
     public boolean applies(Judged judged) {
-        return judged.findings().stream().anyMatch(finding -> Lattice.has(finding.checker()));
+        return judged.findings().stream().anyMatch(finding -> Lattice.has(finding.subject()));
     }
 
     @Override
     public Figure draw(Judged judged) {
-        SortedMap<String, Verdict> verdicts = judged.verdicts();
-        SortedMap<Standing, List<String>> models = new TreeMap<>();
+        SortedMap<Promise, Verdict> verdicts = judged.verdicts();
+        SortedMap<Standing, List<Promise>> models = new TreeMap<>();
         for (Level level : Lattice.LEVELS) {
-            models.computeIfAbsent(Standing.of(verdicts.get(level.name())), _ -> new ArrayList<>())
-                    .add(level.name());
+            models.computeIfAbsent(
+                            Standing.of(verdicts.get(level.promise())), _ -> new ArrayList<>())
+                    .add(level.promise());
         }
         List<Series> series = new ArrayList<>();
         series.add(new Series.Links("", Role.DOWN, links()));
@@ -105,42 +108,45 @@ public final class ConsistencyMapChart extends Chart {
     }
 
     /** The position of a model. A model without one is an error. */
-    private static Series.Vertex at(String model) {
+    private static Series.Vertex at(Promise model) {
         Series.Vertex place = PLACES.get(model);
         if (place == null) {
-            throw new IllegalStateException("the map has no place for " + model);
+            throw new IllegalStateException("the map has no place for " + model.key());
         }
         return place;
     }
 
-    private static Map.Entry<String, Series.Vertex> place(String model, double x, double y) {
+    private static Map.Entry<Promise, Series.Vertex> place(Promise model, double x, double y) {
         return Map.entry(model, new Series.Vertex(x, y));
     }
 
     private static List<Series.Link> links() {
         return Lattice.LEVELS.stream()
                 .flatMap(level -> level.weaker().stream()
-                        .map(weaker -> new Series.Link(at(level.name()), at(weaker))))
+                        .map(weaker -> new Series.Link(at(level.promise()), at(weaker))))
                 .toList();
     }
 
-    private static Series cards(Standing standing, List<String> models) {
+    private static Series cards(Standing standing, List<Promise> models) {
         return new Series.Cards(
                 standing.text,
                 standing.role,
                 standing.shape,
                 !standing.certain(),
-                models.stream().map(model -> new Series.Card(at(model), model)).toList());
+                models.stream()
+                        .map(model -> new Series.Card(at(model), model.key()))
+                        .toList());
     }
 
-    private Figure.Heading heading(Judged judged, SortedMap<Standing, List<String>> models) {
-        List<String> strongest = Lattice.strongest(judged.verdicts());
+    private Figure.Heading heading(Judged judged, SortedMap<Standing, List<Promise>> models) {
+        List<Promise> strongest = Lattice.strongest(judged.verdicts());
         String subtitle = strongest.isEmpty()
                 ? "no model was put to the test and held"
                 : "the strongest that held: "
-                        + Enumerations.first(strongest.size() > 3 ? 2 : 3, strongest);
+                        + Enumerations.first(strongest.size() > 3 ? 2 : 3, Subject.keys(strongest));
         String alt = models.entrySet().stream()
-                .map(entry -> entry.getKey().text + ": " + String.join(", ", entry.getValue()))
+                .map(entry -> entry.getKey().text + ": "
+                        + String.join(", ", Subject.keys(entry.getValue())))
                 .collect(Collectors.joining("; "));
         return TitleWords.summary(
                 title(judged),

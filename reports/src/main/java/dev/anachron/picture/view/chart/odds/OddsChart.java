@@ -84,12 +84,12 @@ public final class OddsChart extends Chart {
         return new Figure.Heading(
                 Texts.joined(
                         " · ",
-                        "When " + odds.promise() + " was lost",
+                        "When " + odds.promise().key() + " was lost",
                         judged.variant().name()),
                 found + "; " + odds.points().getFirst().violated().of()
                         + " futures from each moment on",
-                "How likely the violation of " + odds.promise() + " was at each moment of the run: "
-                        + found + ".",
+                "How likely the violation of " + odds.promise().key()
+                        + " was at each moment of the run: " + found + ".",
                 "");
     }
 }

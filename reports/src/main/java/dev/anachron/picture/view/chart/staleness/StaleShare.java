@@ -3,6 +3,7 @@ package dev.anachron.picture.view.chart.staleness;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
@@ -56,7 +57,7 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
 
     /** The share as the table gives it. */
     String percentText() {
-        return MeasureSentences.amount("stale-share", Measurement.exactly(percent()), "%");
+        return MeasureSentences.amount(Measures.STALE_SHARE, Measurement.exactly(percent()));
     }
 
     /** {@code 0 of 214 reads were stale}. */

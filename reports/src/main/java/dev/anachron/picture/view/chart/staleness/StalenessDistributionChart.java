@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.staleness;
 
+import dev.anachron.check.Measures;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.staleness.ReadStaleness;
@@ -13,7 +14,6 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Known;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +37,8 @@ public final class StalenessDistributionChart extends Chart {
     @Override
     public boolean applies(Judged judged) {
         return judged.measures().stream()
-                .anyMatch(
-                        measure -> measure.subject().is(Known.STALE_READS) && measure.value() > 0);
+                .anyMatch(measured ->
+                        measured.measure().is(Measures.STALE_READS) && measured.value() > 0);
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.anachron.picture.view.chart.visibility;
 
 import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.measure.FreshAfter;
 import dev.anachron.check.measure.FreshReads;
 import dev.anachron.picture.figure.Axis;
@@ -58,12 +60,13 @@ public final class VisibilityComparison extends Comparison {
         String key(int curves) {
             String fresh =
                     stale() ? "99.9 % after " + Texts.quantity(p999Millis(), "ms") : "never stale";
-            String medians = "; median read " + median("read") + ", write " + median("write");
+            String medians = "; median read " + median(Measures.READ_P50) + ", write "
+                    + median(Measures.WRITE_P50);
             return Texts.joined(": ", label, fresh) + (curves > MAX_LONG_KEYS ? "" : medians);
         }
 
-        private String median(String kind) {
-            return Texts.quantity(judged.measure("latency." + kind + ".p50"), "ms");
+        private String median(Measure median) {
+            return Texts.quantity(judged.measure(median), "ms");
         }
 
         boolean stale() {
@@ -90,13 +93,12 @@ public final class VisibilityComparison extends Comparison {
         List<Series.Point> diamonds() {
             List<Series.Point> points = new ArrayList<>();
             for (Published published : judged.variant().published()) {
-                if (published.measure().equals(FreshAfter.P999_SWEPT.name())) {
+                if (published.measure().equals(FreshAfter.P999_SWEPT)) {
                     points.add(Series.Point.emphasised(published.value(), P999));
+                } else if (published.measure() instanceof FreshReads at) {
+                    points.add(Series.Point.emphasised(
+                            SimTime.toMillis(at.afterNanos()), Math.min(TOP, published.value())));
                 }
-                FreshReads.named(published.measure())
-                        .ifPresent(at -> points.add(Series.Point.emphasised(
-                                SimTime.toMillis(at.afterNanos()),
-                                Math.min(TOP, published.value()))));
             }
             return points;
         }

@@ -1,4 +1,8 @@
-package dev.anachron.base;
+package dev.anachron.subject;
+
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -14,23 +18,23 @@ import java.util.function.Predicate;
  * @param window the time that counts for latency, load, staleness and availability
  * @param deadlineNanos a request that waits this long counts against availability; 0 for the default
  * @param groups the clients of each group and region
- * @param about the measure or promise that the scenario's question is about; empty if it names none
+ * @param about the measure or promise that the scenario's question is about; {@link Subject#NONE} if it names none
  * @param skipsElection whether the window begins after an ordinary first election, since the scenario gives no start
- * @param omitted the measures and promises that the model of a system would get wrong, each with
- *     the reason
+ * @param omitted the measures and promises that the model of a system would get wrong, by their
+ *     keys, each with the reason
  */
 public record Measuring(
         Interval window,
         long deadlineNanos,
         SortedMap<String, List<NodeId>> groups,
-        String about,
+        Subject about,
         boolean skipsElection,
         SortedMap<String, String> omitted) {
     public static final Measuring WHOLE_RUN = new Measuring(
             new Interval(0, SimTime.NEVER),
             0,
             Collections.unmodifiableSortedMap(new TreeMap<>()),
-            "",
+            Subject.NONE,
             false,
             Collections.unmodifiableSortedMap(new TreeMap<>()));
 
@@ -51,8 +55,8 @@ public record Measuring(
     }
 
     /** Whether no result may show this measure or promise. */
-    public boolean omits(String name) {
-        return omitted.containsKey(name);
+    public boolean omits(Subject subject) {
+        return omitted.containsKey(subject.key());
     }
 
     /** The window as the scenario gave it, with the first election. */

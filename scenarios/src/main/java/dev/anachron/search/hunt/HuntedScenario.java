@@ -7,8 +7,8 @@ import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
+import dev.anachron.check.SubjectNames;
 import dev.anachron.check.invariant.Guard;
-import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.engine.Simulation;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.membership.Membership;
@@ -40,9 +40,10 @@ import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.search.hunt.RequiredPromises.Obligation;
 import dev.anachron.spi.Setting;
+import dev.anachron.subject.Promise;
+import dev.anachron.subject.Subject;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.SourcePosition;
-import dev.anachron.trace.Storm;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -60,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * faults (a calm run), and works out what the hunt may vary: cluster sizes, settings, operations
  * and kinds of faults. It is immutable.
  */
-final class Subject {
+final class HuntedScenario {
     /** The keys that no run of a hunt keeps: the faults, and those that describe other runs. */
     private static final List<String> DROPPED = List.of(
             "faults",
@@ -129,7 +130,7 @@ final class Subject {
      * @param written a variant as a scenario of its own
      * @throws UnhuntableException if the scope does not fit it
      */
-    Subject(EditableScenario written, Scope scope) {
+    HuntedScenario(EditableScenario written, Scope scope) {
         this.scope = scope;
         List<Expectation> expected = expectations(written);
         Setup whole = read(written);
@@ -141,7 +142,7 @@ final class Subject {
         }
         EditableScenario prepared =
                 Load.prepared(bare.without(FinalReadsReader.KEY).without("script"), scope);
-        this.draft = scope.judges(Scope.LIVENESS) ? readyForAnyFailures(prepared) : prepared;
+        this.draft = scope.judges(Promise.LIVENESS) ? readyForAnyFailures(prepared) : prepared;
         this.calm = read(draft);
         Tree system = draft.at("cluster." + SystemInPlace.KEY);
         this.hasRefusals = system != null
@@ -154,7 +155,7 @@ final class Subject {
         this.limits =
                 limits(expected, written.at("faults") == null && written.at("nemesis") == null);
         this.requiredPromises =
-                new RequiredPromises(scope, checkers(expected), calibration.commands());
+                new RequiredPromises(scope, namedPromises(expected), calibration.commands());
         this.stated = limits.isEmpty()
                 && requiredPromises.obligations(calm).stream().allMatch(Obligation::stated);
         this.sizes = sizes();
@@ -205,35 +206,39 @@ final class Subject {
         }
     }
 
-    /** The checkers that the user or the scenario names, also those expected to fail. Refuses unknown names. */
-    private List<String> checkers(List<Expectation> expected) {
-        List<String> known = Checkers.all().stream()
-                .map(Checker::name)
-                .filter(name -> !name.equals(NoExceptions.NAME))
+    /** The promises that the user or the scenario names, also those expected to fail. Refuses unknown names. */
+    private List<Promise> namedPromises(List<Expectation> expected) {
+        List<Promise> known = Checkers.all().stream()
+                .map(Checker::promise)
+                .filter(promise -> promise != Promise.NO_EXCEPTIONS)
                 .toList();
-        List<String> limited = Lists.map(limits, Expectation::subject);
-        List<String> possible = Stream.of(
-                        known, limited, List.of(NoExceptions.NAME, Storm.PROMISE, Scope.LIVENESS))
-                .flatMap(List::stream)
+        List<Subject> limited = Lists.map(limits, Expectation::subject);
+        List<Subject> possible = Stream.<List<? extends Subject>>of(
+                        known,
+                        limited,
+                        List.of(Promise.NO_EXCEPTIONS, Promise.NO_STORMS, Promise.LIVENESS))
+                .<Subject>flatMap(List::stream)
                 .toList();
-        for (String promise : scope.promises()) {
+        List<Subject> asked = scope.promises().stream().map(SubjectNames::parse).toList();
+        for (Subject promise : asked) {
             if (!possible.contains(promise)) {
                 throw new UnhuntableException(
-                        "'" + promise + "' is no promise, and no number that 'expect' limits"
-                                + Nearest.expectation(promise, possible));
+                        "'" + promise.key() + "' is no promise, and no number that 'expect' limits"
+                                + Nearest.expectation(promise.key(), Subject.keys(possible)));
             } else if (calm.usesLogs() && !Checkers.appliesToLogs(promise)) {
                 throw new UnhuntableException(ExpectReader.notOfLogs(promise));
             } else if (calm.measuring().omits(promise)) {
                 throw new UnhuntableException(
-                        Objects.requireNonNull(calm.measuring().omitted().get(promise)));
+                        Objects.requireNonNull(calm.measuring().omitted().get(promise.key())));
             }
         }
         // A program cannot state promises, so its facts ask for the invariants.
         boolean notesFacts = calm.cluster().protocol() instanceof ProgramProtocol
                 && !calibration.vocabulary.cues().isEmpty();
-        List<String> named = Stream.concat(
-                        scope.promises().stream(), expected.stream().map(Expectation::subject))
-                .filter(name -> known.contains(name) && !Checkers.isStepRule(name))
+        List<Promise> named = Stream.concat(
+                        asked.stream(), expected.stream().map(Expectation::subject))
+                .flatMap(subject -> known.stream().filter(subject::equals))
+                .filter(promise -> !Checkers.isStepRule(promise))
                 .distinct()
                 .toList();
         return notesFacts && !named.isEmpty()
@@ -251,7 +256,7 @@ final class Subject {
                         ? withoutFaults
                                 && expectation.demand() instanceof Expectation.Compares bound
                                 && bound.bound() == 0
-                        : scope.promises().contains(expectation.subject()))
+                        : scope.names(expectation.subject()))
                 .toList();
     }
 
@@ -288,7 +293,7 @@ final class Subject {
 
     /** The commands whose kinds must be served again. Clients with sessions may wait by design, as a second candidate does. */
     List<Command> demanded() {
-        if (!scope.judges(Scope.LIVENESS)) {
+        if (!scope.judges(Promise.LIVENESS)) {
             return List.of();
         }
         return calm.clients().stream().anyMatch(Setup.ClientPlan::hasSession)
