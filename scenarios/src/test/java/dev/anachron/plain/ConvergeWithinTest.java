@@ -166,6 +166,25 @@ class ConvergeWithinTest {
                 .isLessThan(100);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            primary-backup | ship-every: 10s                 | false
+            primary-backup | failover: watchers, watchers: 3 | true
+            raft           | members: 3                      | true
+            raft           | arbiters: 2                     | true
+            """)
+    void aNodeThatNeverGetsAnEntryIsBehindIfItIsAReplica(
+            String protocol, String settings, boolean met) throws Exception {
+        Judged judged = judged("""
+                duration: 4s
+                cluster: { protocol: PROTOCOL, nodes: 5, settings: { SETTINGS } }
+                clients: [{ name: c, workload: register, until: 2s }]
+                expect: { diverged-for: "< 1s" }
+                """.replace("PROTOCOL", protocol).replace("SETTINGS", settings));
+
+        assertThat(judged.met()).isEqualTo(met);
+    }
+
     @Test
     void aReadThatIsOldOnPurposeIsNoDisagreement() throws Exception {
         Judged judged = judged("""
