@@ -1,6 +1,5 @@
 package dev.anachron.answer;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Measure;
 import dev.anachron.subject.Subject;
 
@@ -33,7 +32,7 @@ public final class SweepLabels {
     public static String ofPath(String key) {
         // The dot of a number such as 0.5ms stays.
         String parts = key.replaceAll("(?<!\\d)\\.|\\.(?!\\d)", " ");
-        return Lists.first(PATHS, entry -> parts.matches(entry.getKey()))
+        return PATHS.stream().filter(entry -> parts.matches(entry.getKey())).findFirst()
                 .map(entry -> parts.replaceFirst(entry.getKey(), entry.getValue()))
                 .orElse(parts)
                 .replace("of client *", "of all clients")

@@ -1,6 +1,5 @@
 package dev.anachron.page;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
@@ -59,8 +58,8 @@ public final class DiagramSlide {
 
     DiagramSlide(Report report, List<MessageDiagram> diagrams, Wishes wishes) {
         this.report = report;
-        this.pictures = Lists.map(diagrams, diagram -> new DiagramPicture(diagram, diagrams));
-        this.variants = Lists.map(pictures, DiagramPicture::judged);
+        this.pictures = diagrams.stream().map(diagram -> new DiagramPicture(diagram, diagrams)).toList();
+        this.variants = pictures.stream().map(DiagramPicture::judged).toList();
         this.wishes = wishes;
         for (int i = 0; i < 2 && variants.size() == 2; i++) {
             HalfHeading own = HalfHeading.of(report, variants.get(i), variants.get(1 - i));
@@ -70,7 +69,7 @@ public final class DiagramSlide {
 
     /** The footnotes that a bare picture of these diagrams lacks, and what it leaves out. */
     public static List<String> footnotes(List<MessageDiagram> diagrams) {
-        List<DiagramPicture> pictures = Lists.map(diagrams, DiagramPicture::new);
+        List<DiagramPicture> pictures = diagrams.stream().map(DiagramPicture::new).toList();
         DiagramRow row = new DiagramRow(pictures, ValueColours.NONE, _ -> true, false);
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < diagrams.size(); i++) {

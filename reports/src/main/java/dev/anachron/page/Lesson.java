@@ -2,7 +2,6 @@ package dev.anachron.page;
 
 import dev.anachron.answer.AuthorTemplates;
 import dev.anachron.base.CommandWords;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.explain.Claim;
@@ -91,8 +90,7 @@ public record Lesson(List<Question> questions) {
                 .toList();
         return authorQuestions.isEmpty()
                 ? new Lesson(decisive.stream().toList())
-                : new Lesson(Lists.map(
-                        authorQuestions, question -> revealedInTime(question, authorQuestions)));
+                : new Lesson(authorQuestions.stream().map(question -> revealedInTime(question, authorQuestions)).toList());
     }
 
     /** The question with its answer shown in time for the next one, which would otherwise be given away. */
@@ -177,8 +175,8 @@ public record Lesson(List<Question> questions) {
     /** For a run without a story, asks about an operation in its midst, or else about a promise. */
     private static Optional<Question> withoutStory(Judged judged) {
         List<Operation> operations = judged.operations();
-        long from = Lists.min(judged.faults(), FaultReport::atNanos).orElse(0);
-        return Lists.first(operations, operation -> operation.invokedNanos() >= from)
+        long from = judged.faults().stream().mapToLong(FaultReport::atNanos).min().orElse(0);
+        return operations.stream().filter(operation -> operation.invokedNanos() >= from).findFirst()
                 .or(() -> operations.stream().findFirst())
                 .map(operation ->
                         aboutOperation(judged, operation, Texts.sentence(operation.text())))

@@ -1,6 +1,5 @@
 package dev.anachron.page;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.measure.FreshAfter;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
@@ -49,10 +48,10 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
         String family = family(Subject.keys(measures));
         return new PublishedView(
                 family,
-                Lists.map(measures, measure -> measure.key().substring(family.length())),
+                measures.stream().map(measure -> measure.key().substring(family.length())).toList(),
                 measures.isEmpty()
                         ? List.of()
-                        : Lists.map(report.variants(), judged -> row(report, judged, measures)));
+                        : report.variants().stream().map(judged -> row(report, judged, measures)).toList());
     }
 
     /** The measures with published numbers, and then the other measures that have expectations. */
@@ -97,7 +96,7 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
                 "variant-" + (report.variants().indexOf(judged) + 1),
                 judged.name(),
                 judged.variant().story(),
-                Lists.map(measures, measure -> cell(judged, measure)),
+                measures.stream().map(measure -> cell(judged, measure)).toList(),
                 judged.variant().published().stream()
                         .map(Published::source)
                         .distinct()
@@ -106,8 +105,7 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
 
     private static Cell cell(Judged judged, Subject measure) {
         Measured measured = judged.measured(measure);
-        Optional<Published> published = Lists.first(
-                judged.variant().published(), number -> number.measure().equals(measure));
+        Optional<Published> published = judged.variant().published().stream().filter(number -> number.measure().equals(measure)).findFirst();
         return new Cell(
                 Texts.quantity(measured.value(), measured.unit()),
                 published

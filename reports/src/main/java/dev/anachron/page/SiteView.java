@@ -1,7 +1,6 @@
 package dev.anachron.page;
 
 import dev.anachron.base.Counts;
-import dev.anachron.base.Lists;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Pictures;
@@ -173,14 +172,14 @@ public record SiteView(
 
         /** The place of a variant on the scenario's page; the page itself if there is no such variant. */
         public Link link(String variant) {
-            return Lists.first(verdicts, row -> row.name().equals(variant))
+            return verdicts.stream().filter(row -> row.name().equals(variant)).findFirst()
                     .map(row -> new Link(name + ", " + variant, file + "#" + row.anchor()))
                     .orElseGet(() -> new Link(name, file));
         }
 
         /** The scenario of that page. */
         public static Entry of(String family, String level, List<String> tags, PageView page) {
-            List<VariantRow> rows = Lists.map(page.variants(), VariantView::row);
+            List<VariantRow> rows = page.variants().stream().map(VariantView::row).toList();
             String stories = Stream.concat(
                             Stream.of(page.story()), rows.stream().map(VariantRow::story))
                     .collect(Collectors.joining(" "));
@@ -258,13 +257,12 @@ public record SiteView(
 
         Comparator<Entry> byLevel = Comparator.comparingInt(entry -> LEVELS.indexOf(entry.level()));
         var families = new TreeMap<>(Grouping.by(entries.stream().sorted(byLevel), Entry::family));
-        return Lists.map(
-                families.entrySet(), family -> new Family(family.getKey(), family.getValue()));
+        return families.entrySet().stream().map(family -> new Family(family.getKey(), family.getValue())).toList();
     }
 
     /** The scenario of that name, if the site has it. */
     public static Optional<Entry> find(List<Entry> entries, String name) {
-        return Lists.first(entries, entry -> entry.name().equals(name));
+        return entries.stream().filter(entry -> entry.name().equals(name)).findFirst();
     }
 
     /** The text in which the search looks for a scenario. */

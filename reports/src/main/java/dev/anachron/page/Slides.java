@@ -1,6 +1,5 @@
 package dev.anachron.page;
 
-import dev.anachron.base.Lists;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.report.messages.SlideContent;
 
@@ -44,11 +43,11 @@ public record Slides(List<Named> all) {
 
     /** The slides that the scenario asks for. */
     public List<Named> aimed() {
-        return Lists.filter(all, named -> SlideContent.FILES.contains(PartNames.first(named.name)));
+        return all.stream().filter(named -> SlideContent.FILES.contains(PartNames.first(named.name))).toList();
     }
 
     /** The slides in the folder of a variant, or for an empty name in the folder of the result. */
     public List<Named> of(String variant) {
-        return Lists.filter(all, named -> named.variant.equals(variant));
+        return all.stream().filter(named -> named.variant.equals(variant)).toList();
     }
 }

@@ -2,13 +2,13 @@ package dev.anachron.player;
 
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Version;
 import dev.anachron.base.VersionNotation;
 import dev.anachron.base.crdt.Maps;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /**
  * The versions of an object at one node.
@@ -45,7 +45,7 @@ public record HeldVersions(List<Version> versions, int count) implements Describ
     public String text(VersionNotation notation) {
         return notation.isTime()
                 ? (count > versions.size() ? "… " : "")
-                        + Lists.join(", ", versions, version -> notation.text(version, version))
+                        + versions.stream().map(version -> notation.text(version, version)).collect(Collectors.joining(", "))
                 : text();
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.result;
 
-import dev.anachron.base.Lists;
 import dev.anachron.page.FirstPicture;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
@@ -129,11 +128,11 @@ public final class RenderedFiles {
     }
 
     private void add(String folder, Map<String, Supplier<Drawing>> drawings) {
-        var chosen = Lists.filter(drawings.entrySet(), entry -> rendering.has(entry.getKey()));
+        var chosen = drawings.entrySet().stream().filter(entry -> rendering.has(entry.getKey())).toList();
         List<Supplier<Drawing>> distinct =
                 chosen.stream().map(Map.Entry::getValue).distinct().toList();
         List<LazyPng> pngs =
-                rendering.hasAll() ? sheet.add(distinct) : Lists.map(distinct, LazyPng::new);
+                rendering.hasAll() ? sheet.add(distinct) : distinct.stream().map(LazyPng::new).toList();
         for (var picture : chosen) {
             add(
                     folder,

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.anachron.base.Lists;
 import dev.anachron.page.PageView;
 import dev.anachron.page.VariantRow;
 import dev.anachron.picture.figure.Axis;
@@ -133,8 +132,8 @@ public final class ReportJson {
 
     private static boolean belongs(PageView page, StoredResult result) {
         List<String> hashes =
-                Lists.map(page.variants(), variant -> variant.row().name() + " " + variant.hash());
-        return Lists.map(result.variants(), variant -> variant.name() + " " + variant.traceHash())
+                page.variants().stream().map(variant -> variant.row().name() + " " + variant.hash()).toList();
+        return result.variants().stream().map(variant -> variant.name() + " " + variant.traceHash()).toList()
                 .equals(hashes);
     }
 

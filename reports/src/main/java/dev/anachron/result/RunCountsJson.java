@@ -1,6 +1,5 @@
 package dev.anachron.result;
 
-import dev.anachron.base.Lists;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.comparison.Durations;
@@ -62,7 +61,7 @@ final class RunCountsJson {
     static RunCounts read(JsonNode node) {
         return new RunCounts(
                 node.required("phases").valueStream().map(RunCountsJson::phase).toList(),
-                Lists.map(SweepJson.texts(node.required("faults")), FaultType::valueOf),
+                SweepJson.texts(node.required("faults")).stream().map(FaultType::valueOf).toList(),
                 node.required("transactions").asBoolean(),
                 node.required("knowsLosses").asBoolean());
     }

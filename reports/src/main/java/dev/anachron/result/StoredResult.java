@@ -1,6 +1,5 @@
 package dev.anachron.result;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Measures;
 import dev.anachron.report.content.JarChecksum;
 import dev.anachron.subject.Subject;
@@ -14,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -57,8 +57,7 @@ public record StoredResult(
             SortedMap<String, String> numbers) {
 
         public List<String> broken() {
-            return Lists.filter(
-                    verdicts.keySet(), checker -> "invalid".equals(verdicts.get(checker)));
+            return verdicts.keySet().stream().filter(checker -> "invalid".equals(verdicts.get(checker))).toList();
         }
 
         /**
@@ -159,10 +158,10 @@ public record StoredResult(
      * @param name null for the first
      */
     public Variant variant(@Nullable String name) throws DamagedResultException {
-        return Lists.first(variants, variant -> name == null || variant.name().equals(name))
+        return variants.stream().filter(variant -> name == null || variant.name().equals(name)).findFirst()
                 .orElseThrow(() -> new DamagedResultException(folder + ": has no variant '" + name
                         + "'; expected one of "
-                        + Lists.join(", ", variants, Variant::name)));
+                        + variants.stream().map(Variant::name).collect(Collectors.joining(", "))));
     }
 
     /** The file with the history of a variant. */

@@ -1,6 +1,5 @@
 package dev.anachron.result;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Measures;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.SubjectNames;
@@ -53,7 +52,7 @@ final class SweepMigration {
     private static void addOutage(JsonNode line) {
         String name = Measures.OUTAGE.key();
         ObjectNode numbers = line.withObject("/table/numbers");
-        String partial = Lists.first(numbers.propertyNames(), key -> key.startsWith(name + "."))
+        String partial = numbers.propertyNames().stream().filter(key -> key.startsWith(name + ".")).findFirst()
                 .orElse(name);
         JsonNode millis = numbers.has(partial)
                 ? numbers.get(partial)

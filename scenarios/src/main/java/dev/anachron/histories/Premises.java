@@ -1,12 +1,12 @@
 package dev.anachron.histories;
 
-import dev.anachron.base.Lists;
 import dev.anachron.history.Operation;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The assumptions behind the verdict on a history in classroom notation, such as {@code P1: W(x)a}. They are shown, since the author may
@@ -37,6 +37,6 @@ public record Premises(boolean zero, List<String> warnings) {
 
     /** The sentences that belong to the answer, also on a slide. */
     public List<String> sentences() {
-        return zero ? Lists.concat(warnings, List.of("Objects start at 0.")) : warnings;
+        return zero ? Stream.concat(warnings.stream(), Stream.of("Objects start at 0.")).toList() : warnings;
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.load;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.InvalidScenarioException.Topic;
 import dev.anachron.load.InvalidScenarioException.Topics;
 import dev.anachron.load.section.Catalogues;
@@ -52,7 +51,7 @@ final class ProblemTopics {
             }
         }
         for (Tree.Entry entry : Tree.entriesOf(tree)) {
-            List<String> below = Lists.concat(path, List.of(entry.key().split("[.]", -1)));
+            List<String> below = Stream.concat(path.stream(), Stream.of(entry.key().split("[.]", -1))).toList();
             Optional<Topic> deeper = topicAt(entry.value(), below, place);
             if (deeper.isPresent()) {
                 return deeper;

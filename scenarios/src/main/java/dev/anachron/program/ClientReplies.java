@@ -1,6 +1,5 @@
 package dev.anachron.program;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Phrase;
 import dev.anachron.base.Value;
@@ -74,7 +73,7 @@ record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload work
         if (List.of("null", "\"\"").contains(error.values().getOrDefault("leader", "null"))) {
             return null;
         }
-        return Lists.first(context.nodes(), node -> node.name().equals(error.text("leader")))
+        return context.nodes().stream().filter(node -> node.name().equals(error.text("leader"))).findFirst()
                 .orElseThrow(() -> WireValues.malformed(error, "leader", "the name of a node"));
     }
 }

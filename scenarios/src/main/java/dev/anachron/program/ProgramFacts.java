@@ -1,7 +1,6 @@
 package dev.anachron.program;
 
 import dev.anachron.base.Described;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Phrase;
 import dev.anachron.base.Version;
@@ -143,9 +142,9 @@ final class ProgramFacts implements ConsensusState {
 
     private NodeId node(FactLine line, String field) {
         String name = line.text(field);
-        return Lists.first(context.nodes(), node -> node.name().equals(name))
+        return context.nodes().stream().filter(node -> node.name().equals(name)).findFirst()
                 .orElseThrow(() -> line.malformed("unknown node '" + name + "'"
-                        + Nearest.expectation(name, Lists.map(context.nodes(), NodeId::name))));
+                        + Nearest.expectation(name, context.nodes().stream().map(NodeId::name).toList())));
     }
 
     boolean hasRole() {

@@ -1,7 +1,6 @@
 package dev.anachron.run;
 
 import dev.anachron.base.Latency;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checkers;
@@ -47,7 +46,7 @@ public final class ClientJudgement {
     private static final List<Measure> ORDER_MEASURES =
             List.of(Measures.LOST_WRITES, Measures.STALE_READS, new StaleVersions());
     private static final List<Measure> WAIT_MEASURES =
-            Lists.concat(OperationLatency.ALL, List.of(Measures.OUTAGE));
+            Stream.concat(OperationLatency.ALL.stream(), Stream.of(Measures.OUTAGE)).toList();
 
     /** The meanings that differ from those in a run with a trace. */
     private static final Map<Measure, String> SUMMARIES = Map.of(
@@ -100,7 +99,7 @@ public final class ClientJudgement {
         if (IsolationChecker.judges(history)) {
             Dossier dossier = Dossier.ofClients(history);
             return Judgement.findings(
-                    Lists.filter(Checkers.OF_TRANSACTIONS, checker -> checker.concerns(history)),
+                    Checkers.OF_TRANSACTIONS.stream().filter(checker -> checker.concerns(history)).toList(),
                     checker -> checker.judge(dossier));
         }
         List<Finding> findings =
@@ -129,8 +128,7 @@ public final class ClientJudgement {
             List<Finding> findings,
             boolean ordered,
             boolean timed) {
-        History sent = history.with(Lists.filter(
-                history.operations(), operation -> operation.process() != Operation.BEFORE_ALL));
+        History sent = history.with(history.operations().stream().filter(operation -> operation.process() != Operation.BEFORE_ALL).toList());
         Dossier withoutInitial = Dossier.ofClients(sent, recorded);
         Dossier withInitial = Dossier.ofClients(history, recorded);
         List<Measured> measures = Stream.of(

@@ -1,7 +1,6 @@
 package dev.anachron.run;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -26,7 +25,7 @@ final class RecordedIds {
         History history = read.history();
         Verdict verdict = read.type() == ObjectType.UNIQUE_IDS
                 ? CHECKER.check(Dossier.of(
-                        new History(Lists.map(history.operations(), RecordedIds::generated))))
+                        new History(history.operations().stream().map(RecordedIds::generated).toList())))
                 : Verdict.unknown("This is a promise about generated ids; here is none.");
         return new Finding(CHECKER.promise(), CHECKER.definition(), verdict);
     }
@@ -65,8 +64,8 @@ final class RecordedIds {
 
     /** Two ids of one client if there are such, since their repetition breaks the most. */
     private static List<Operation> twoIds(History history) {
-        List<Operation> given = Lists.filter(history.operations(), Operation::ok);
-        return Lists.first(history.with(given).byClient().values(), own -> own.size() > 1)
+        List<Operation> given = history.operations().stream().filter(Operation::ok).toList();
+        return history.with(given).byClient().values().stream().filter(own -> own.size() > 1).findFirst()
                 .orElse(given)
                 .stream()
                 .limit(2)

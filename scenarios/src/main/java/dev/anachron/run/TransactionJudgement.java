@@ -1,6 +1,5 @@
 package dev.anachron.run;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Level;
@@ -50,8 +49,7 @@ public final class TransactionJudgement {
 
     /** The levels and promises that can be judged for a workload. */
     public static List<Promise> levels(Workload workload) {
-        return Lists.filter(
-                levels(), level -> workload == Workload.BANK || Isolation.MAP.has(level));
+        return levels().stream().filter(level -> workload == Workload.BANK || Isolation.MAP.has(level)).toList();
     }
 
     /** The level for a name in an option, of which it may have several; null if it is unknown. */
@@ -132,8 +130,7 @@ public final class TransactionJudgement {
                 findings.add(new Finding(level, definition(level), verdictFromTotal(level, total)));
             }
         }
-        return Lists.filter(
-                findings, finding -> levels.isEmpty() || levels.contains(finding.subject()));
+        return findings.stream().filter(finding -> levels.isEmpty() || levels.contains(finding.subject())).toList();
     }
 
     private static Verdict verdictFromTotal(Promise level, Verdict total) {

@@ -64,8 +64,7 @@ public record Latency(Distribution nanos, String text) {
 
     /** The 90th percentile of the quickest parts that weigh 90 % together, so a rare slow part changes nothing. */
     private static double percentile90OfMixture(Distribution.Mixture mixture) {
-        List<Distribution.Mixture.Part> parts = Lists.sorted(
-                mixture.parts(), Comparator.comparingDouble(part -> percentile90(part.of())));
+        List<Distribution.Mixture.Part> parts = mixture.parts().stream().sorted(Comparator.comparingDouble(part -> percentile90(part.of()))).toList();
         int last = 0;
         double share = parts.getFirst().weight();
         while (share < 0.9 - 1e-9 && last < parts.size() - 1) {
@@ -120,10 +119,8 @@ public record Latency(Distribution nanos, String text) {
     /** One of several latencies, with probabilities that sum to 1. */
     public static Latency mixture(List<Part> parts) {
         return new Latency(
-                new Distribution.Mixture(Lists.map(
-                        parts,
-                        part -> new Distribution.Mixture.Part(
-                                part.share(), part.latency().nanos()))),
+                new Distribution.Mixture(parts.stream().map(part -> new Distribution.Mixture.Part(
+                                part.share(), part.latency().nanos())).toList()),
                 "mixture of "
                         + parts.stream()
                                 .map(part -> Shares.percent(part.share()) + " "
@@ -137,14 +134,14 @@ public record Latency(Distribution nanos, String text) {
     /** The sum of several latencies. */
     public static Latency sum(List<Latency> parts) {
         return new Latency(
-                new Distribution.Sum(Lists.map(parts, Latency::nanos)),
+                new Distribution.Sum(parts.stream().map(Latency::nanos).toList()),
                 parts.stream().map(Latency::text).collect(Collectors.joining(" plus ")));
     }
 
     /** One of several measured values, each equally likely. */
     public static Latency empirical(List<Long> nanos) {
         Distribution.Empirical values =
-                new Distribution.Empirical(Lists.map(nanos, Long::doubleValue));
+                new Distribution.Empirical(nanos.stream().map(Long::doubleValue).toList());
         return new Latency(
                 values,
                 "one of " + nanos.size() + " values from "

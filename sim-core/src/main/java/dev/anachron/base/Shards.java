@@ -105,7 +105,7 @@ public final class Shards {
     private Shard onRing(String key) {
         HashRing builtRing = ring;
         if (builtRing == null) {
-            builtRing = new HashRing(Lists.map(all, Shard::name));
+            builtRing = new HashRing(all.stream().map(Shard::name).toList());
             ring = builtRing;
         }
         return named(builtRing.ownerOf(key));

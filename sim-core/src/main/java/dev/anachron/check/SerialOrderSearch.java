@@ -1,6 +1,5 @@
 package dev.anachron.check;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -29,7 +28,7 @@ final class SerialOrderSearch {
 
     SerialOrderSearch(List<Operation> all, boolean realTime) {
         this.run = Dossier.of(new History(all));
-        this.operations = Lists.filter(all, operation -> operation.ok() || operation.mayChange());
+        this.operations = all.stream().filter(operation -> operation.ok() || operation.mayChange()).toList();
         this.realTime = realTime;
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.check;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Violation.Plain;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.txn.IsolationChecker;
@@ -40,7 +39,7 @@ public final class Violations {
             case Violation.Elections elections -> elections.shard();
             default -> null;
         };
-        return Lists.first(run.parts(), part -> part.shard().name().equals(shard))
+        return run.parts().stream().filter(part -> part.shard().name().equals(shard)).findFirst()
                 .or(() -> violation.wrong().map(run::part))
                 .orElseGet(() -> run.part(verdict));
     }

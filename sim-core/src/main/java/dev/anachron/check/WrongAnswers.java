@@ -1,7 +1,6 @@
 package dev.anachron.check;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -78,9 +77,9 @@ public final class WrongAnswers {
         Optional<Operation> observed = ObservedStaleness.firstMissed(answer, part)
                 .filter(write ->
                         !(write.command() instanceof Command.Add) || Operations.sum(answer) == 0);
-        Optional<Operation> named = Lists.first(earlier, this::isLackedChange);
+        Optional<Operation> named = earlier.stream().filter(this::isLackedChange).findFirst();
         // The last blamed read, if the answer differs from it.
-        Operation before = Lists.last(earlier, Operation::isRead)
+        Operation before = earlier.stream().filter(Operation::isRead).reduce((_, later) -> later)
                 .filter(read -> !part.kind(answer).shows(read.value(), answer.value()))
                 .orElse(null);
         if (named.isEmpty() && before != null) {

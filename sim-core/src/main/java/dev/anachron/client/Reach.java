@@ -1,6 +1,5 @@
 package dev.anachron.client;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
@@ -30,9 +29,9 @@ public final class Reach {
         this.distances = distances;
         this.allAlike = distances.values().stream().distinct().count() < 2;
         List<NodeId> ordered = nearestFirst
-                ? Lists.sorted(seen, Comparator.comparing(this::distance, Distance.ORDER))
+                ? seen.stream().sorted(Comparator.comparing(this::distance, Distance.ORDER)).toList()
                 : seen;
-        List<NodeId> routers = Lists.filter(ordered, shards.routers()::contains);
+        List<NodeId> routers = ordered.stream().filter(shards.routers()::contains).toList();
         for (Shard shard : shards.all()) {
             byShard.put(shard.name(), routers.isEmpty() ? new ArrayList<>() : routers);
         }

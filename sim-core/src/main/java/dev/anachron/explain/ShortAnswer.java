@@ -1,7 +1,6 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Version;
 import dev.anachron.explain.OutageClaim.Stretch;
 import dev.anachron.spi.Fact;
@@ -194,7 +193,7 @@ public final class ShortAnswer {
 
     /** The last conclusion of a story; without one, its first storm, exception, traffic count, refusal or abort. */
     public static Optional<Claim> outcome(List<Claim> story) {
-        return Lists.last(story, ShortAnswer::concludes)
+        return story.stream().filter(ShortAnswer::concludes).reduce((_, later) -> later)
                 .or(() -> story.stream()
                         .filter(claim -> claim instanceof Conclusion.Stormed
                                 || claim instanceof NodeClaim.Threw
@@ -207,12 +206,12 @@ public final class ShortAnswer {
 
     /** The decisive claims in the order of the story. */
     public static List<Claim> reasons(List<Claim> story) {
-        return Lists.filter(story, ranked(story)::contains);
+        return story.stream().filter(ranked(story)::contains).toList();
     }
 
     /** The faults, the decisive claims and the outcome, in the order of the story. */
     public static List<Claim> brief(List<Claim> story) {
-        List<Claim> steps = Lists.filter(story, claim -> !claim.isBesideStory());
+        List<Claim> steps = story.stream().filter(claim -> !claim.isBesideStory()).toList();
         Claim outcome = outcome(story).orElse(null);
         List<Claim> shown = new ArrayList<>(decisive(new Claims(steps), outcome));
         // The length of an outage says when its fault ended.
@@ -299,7 +298,7 @@ public final class ShortAnswer {
         }
         Claims steps = new Claims(candidates);
         List<Class<?>> mechanism =
-                Lists.first(MECHANISMS, kinds -> steps.has(kinds.getFirst())).orElse(List.of());
+                MECHANISMS.stream().filter(kinds -> steps.has(kinds.getFirst())).findFirst().orElse(List.of());
         List<Claim> selected = new ArrayList<>();
         for (Class<?> kind : mechanism) {
             steps.last(kind)

@@ -1,6 +1,5 @@
 package dev.anachron.explain;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 
 import java.util.Collection;
@@ -38,7 +37,7 @@ public record Tally(long firstNanos, long lastNanos, long count, List<NodeId> by
             Collection<P> claims, Function<P, Object> key, BinaryOperator<P> plus) {
         Map<Object, P> sums = new LinkedHashMap<>();
         claims.forEach(claim -> sums.merge(key.apply(claim), claim, plus));
-        return Lists.sorted(sums.values(), Comparator.comparingLong(claim -> -claim.count()));
+        return sums.values().stream().sorted(Comparator.comparingLong(claim -> -claim.count())).toList();
     }
 
     public static <T extends Comparable<T>> List<T> union(List<T> first, List<T> second) {

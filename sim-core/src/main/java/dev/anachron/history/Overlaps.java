@@ -1,6 +1,5 @@
 package dev.anachron.history;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ public final class Overlaps {
     /** The operations that remain if each one that overlaps an earlier remaining one is dropped. */
     public static List<Operation> apart(List<Operation> operations) {
         Map<Integer, Integer> rows = rows(operations, 1);
-        return Lists.filter(operations, operation -> rows.containsKey(operation.id()));
+        return operations.stream().filter(operation -> rows.containsKey(operation.id())).toList();
     }
 
     /**

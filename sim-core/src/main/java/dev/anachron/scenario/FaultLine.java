@@ -2,7 +2,6 @@ package dev.anachron.scenario;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
-import dev.anachron.base.Lists;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.SetupValue.Rank;
 
@@ -70,7 +69,7 @@ public final class FaultLine {
         if (faults(variant).isEmpty()) {
             // Say "no faults" if that sets this variant apart from the first one, or from all
             // others.
-            long controlCount = Lists.count(all, other -> faults(other).isEmpty());
+            long controlCount = all.stream().filter(other -> faults(other).isEmpty()).count();
             boolean notable = controlCount < all.size()
                     && (controlCount == 1
                             || !faults(all.getFirst()).isEmpty()
@@ -99,7 +98,7 @@ public final class FaultLine {
 
     /** The faults that all variants have. Controls are ignored if at least two variants have faults. */
     private static List<Words> sharedFaults(List<Variant> all) {
-        List<Variant> withFaults = Lists.filter(all, variant -> !faults(variant).isEmpty());
+        List<Variant> withFaults = all.stream().filter(variant -> !faults(variant).isEmpty()).toList();
         List<Variant> sharing = withFaults.size() > 1 ? withFaults : all;
         List<Words> shared =
                 new ArrayList<>(sharing.isEmpty() ? List.of() : faults(sharing.getFirst()));
@@ -121,7 +120,7 @@ public final class FaultLine {
                         .put(Part.valueOf(value.key()), value.value());
             }
         }
-        return Lists.map(byFault.values(), Words::new);
+        return byFault.values().stream().map(Words::new).toList();
     }
 
     /** The longest form that is short enough: whole, without details, or as a number of faults. */

@@ -1,6 +1,5 @@
 package dev.anachron.trace;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.FinalState;
 import dev.anachron.trace.TraceEvent.Insight;
@@ -88,12 +87,12 @@ public record Aftermath(
     /** The part that concerns these nodes. */
     Aftermath of(Predicate<NodeId> concerned) {
         return new Aftermath(
-                Lists.filter(onDisks, event -> concerned.test(new NodeId(event.place()))),
+                onDisks.stream().filter(event -> concerned.test(new NodeId(event.place()))).toList(),
                 liars.stream().filter(concerned).collect(Collectors.toCollection(TreeSet::new)),
                 finalState,
                 notesEveryCopy,
                 underWay,
-                Lists.filter(exceptions, exception -> concerned.test(exception.node())),
+                exceptions.stream().filter(exception -> concerned.test(exception.node())).toList(),
                 localMessages,
                 endNanos,
                 storm,
@@ -110,9 +109,7 @@ public record Aftermath(
     /** A copy whose facts have the form in which these events are stored, so that they can be compared. */
     Aftermath asKeptIn(Events events) {
         return new Aftermath(
-                Lists.map(
-                        onDisks,
-                        event -> event instanceof Noted noted ? events.asKept(noted) : event),
+                onDisks.stream().map(event -> event instanceof Noted noted ? events.asKept(noted) : event).toList(),
                 liars,
                 finalState,
                 notesEveryCopy,

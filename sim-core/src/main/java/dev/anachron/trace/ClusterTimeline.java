@@ -2,7 +2,6 @@ package dev.anachron.trace;
 
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -66,7 +65,7 @@ public final class ClusterTimeline {
         this.trace = trace;
         trace.events().insights().forEach(this::see);
         rolesInOrder = inOrder(roles.values());
-        leaderships = Lists.filter(rolesInOrder, RoleSpan::leads);
+        leaderships = rolesInOrder.stream().filter(RoleSpan::leads).toList();
     }
 
     private void see(Insight event) {

@@ -1,7 +1,6 @@
 package dev.anachron.trace;
 
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Request;
@@ -150,7 +149,7 @@ public final class CriticalPaths {
             link = walk.through(link);
         }
         walk.back(sinceNanos, Kind.OTHER, List.of(), "");
-        return Lists.sorted(walk.parts.values(), Comparator.comparingLong(part -> -part.nanos));
+        return walk.parts.values().stream().sorted(Comparator.comparingLong(part -> -part.nanos)).toList();
     }
 
     /** All the time for which a node has waited for its disk up to a moment. */

@@ -1,7 +1,6 @@
 package dev.anachron.trace;
 
 import dev.anachron.base.Action;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.internal.AttemptId;
 import dev.anachron.spi.internal.TransactionStep;
@@ -35,12 +34,11 @@ public record JournalEntry(
 
     /** The statement's read of an object. */
     public Optional<Action> read(String key) {
-        return Lists.first(
-                actions(), action -> !action.kind().writes() && action.key().equals(key));
+        return actions().stream().filter(action -> !action.kind().writes() && action.key().equals(key)).findFirst();
     }
 
     /** A statement writes at most one object. */
     public Optional<Action> write() {
-        return Lists.first(actions(), action -> action.kind().writes());
+        return actions().stream().filter(action -> action.kind().writes()).findFirst();
     }
 }

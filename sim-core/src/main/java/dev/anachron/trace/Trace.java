@@ -1,6 +1,5 @@
 package dev.anachron.trace;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -94,14 +93,14 @@ public record Trace(
                 alone,
                 visibility,
                 shardAftermath,
-                Lists.filter(reasons, reason -> !shards.isElsewhere(reason.node(), shard)),
-                Lists.filter(log, line -> !shards.isElsewhere(line.node(), shard)),
+                reasons.stream().filter(reason -> !shards.isElsewhere(reason.node(), shard)).toList(),
+                log.stream().filter(line -> !shards.isElsewhere(line.node(), shard)).toList(),
                 journal);
     }
 
     /** One trace per shard; the whole trace if the cluster is not divided. */
     public List<Trace> byShard() {
-        return shards.divided() ? Lists.map(shards.all(), this::of) : List.of(this);
+        return shards.divided() ? shards.all().stream().map(this::of).toList() : List.of(this);
     }
 
     /** Passes every event to the reader of each shard that it concerns, all in one pass. */

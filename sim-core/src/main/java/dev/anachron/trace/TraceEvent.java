@@ -4,7 +4,6 @@ import dev.anachron.base.BriefText;
 import dev.anachron.base.ClockLine;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
@@ -403,7 +402,7 @@ public sealed interface TraceEvent {
         public List<Noted> notes() {
             return found == null
                     ? List.of()
-                    : Lists.map(found, stored -> new Noted(atNanos, node, stored));
+                    : found.stream().map(stored -> new Noted(atNanos, node, stored)).toList();
         }
 
         @Override

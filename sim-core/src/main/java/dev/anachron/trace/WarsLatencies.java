@@ -2,7 +2,6 @@ package dev.anachron.trace;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -230,12 +229,10 @@ public final class WarsLatencies implements TraceSink {
      */
     public Visibility visibility(long stepNanos, long endNanos) {
         pairs.forEach(WarsLatencies::findWaits);
-        List<Trial> measured = Lists.map(
-                pairs,
-                pair -> new Trial(
+        List<Trial> measured = pairs.stream().map(pair -> new Trial(
                         pair.read().startNanos - pair.write().doneNanos,
                         freshFrom(pair.write(), pair.read()),
-                        pair.fresh()));
+                        pair.fresh())).toList();
         int readsPerWrite = Math.min(READS_FOR_A_WRITE, pairs.size());
         long[] freshFrom = new long[pairs.size() * readsPerWrite];
         for (int i = 0; i < freshFrom.length; i++) {

@@ -1,6 +1,5 @@
 package dev.anachron.picture.figure;
 
-import dev.anachron.base.Lists;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
@@ -123,7 +122,7 @@ final class FigureLayout {
                         ticks(Ticks.of(figure.x(), maxXTicks), f -> plot.x() + f * plot.width()),
                         tick -> Mark.Plot.TICK.width(tick.label()) + 2),
                 yAxisTicks,
-                Lists.map(shaded, band -> scale.band(band.from(), band.to())),
+                shaded.stream().map(band -> scale.band(band.from(), band.to())).toList(),
                 MarkLayout.of(scale, canvas),
                 figure.x() instanceof Axis.Numbers x && x.isTime()
                         ? new Mark.Plot.Seconds(x.from(), x.to())
@@ -224,7 +223,7 @@ final class FigureLayout {
     }
 
     private static List<Tick> ticks(List<Ticks.Entry> ticks, DoubleUnaryOperator at) {
-        return Lists.map(ticks, mark -> new Tick(at.applyAsDouble(mark.fraction()), mark.label()));
+        return ticks.stream().map(mark -> new Tick(at.applyAsDouble(mark.fraction()), mark.label())).toList();
     }
 
     /** Only as many ticks as there is room for, given the extent of each label along the axis. */

@@ -1,6 +1,5 @@
 package dev.anachron.picture.figure;
 
-import dev.anachron.base.Lists;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.report.content.SetUpLine;
 
@@ -46,6 +45,6 @@ public record Overview(
 
     /** A narrow picture of each column, for a phone. */
     public List<Drawing> stacked() {
-        return Lists.map(columns, column -> OverviewLayout.onPage(List.of(column), 400));
+        return columns.stream().map(column -> OverviewLayout.onPage(List.of(column), 400)).toList();
     }
 }

@@ -1,7 +1,6 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.base.Digits;
-import dev.anachron.base.Lists;
 import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
@@ -198,7 +197,7 @@ final class OverviewLayout {
 
     private FaultLanes ownFaults(Column column) {
         Figure first = column.figures().getFirst();
-        List<Figure.Band> own = Lists.filter(first.bands(), fault -> !isAmong(fault, sharedFaults));
+        List<Figure.Band> own = first.bands().stream().filter(fault -> !isAmong(fault, sharedFaults)).toList();
         return new FaultLanes(
                 new Figure(first.heading(), first.x(), first.y(), List.of(), own, List.of()),
                 columnWidth);
@@ -284,7 +283,7 @@ final class OverviewLayout {
     }
 
     private static List<Tick> labelled(List<Tick> ticks, boolean shown) {
-        return shown ? ticks : Lists.map(ticks, tick -> new Tick(tick.at(), ""));
+        return shown ? ticks : ticks.stream().map(tick -> new Tick(tick.at(), "")).toList();
     }
 
     private double left(int column) {

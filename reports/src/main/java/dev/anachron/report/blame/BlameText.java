@@ -1,6 +1,5 @@
 package dev.anachron.report.blame;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.report.blame.Blame.Suspect;
 import dev.anachron.trace.FaultType;
@@ -138,7 +137,7 @@ public final class BlameText {
     }
 
     private void sayEachAlone() {
-        List<Integer> each = Lists.map(blame.enough(), set -> set.getFirst());
+        List<Integer> each = blame.enough().stream().map(set -> set.getFirst()).toList();
         say(each.size() == 2 ? "Either " : "Any one of ");
         sayFaults(each, each.size() == 2 ? "or" : "and");
         say(" is enough: the violation disappears only without "
@@ -192,7 +191,7 @@ public final class BlameText {
             return suspect.fault().what();
         }
         String noun = noun(suspect);
-        long alike = Lists.count(blame.suspects(), other -> noun(other).equals(noun));
+        long alike = blame.suspects().stream().filter(other -> noun(other).equals(noun)).count();
         return noun + (alike == 1 ? "" : " at " + SimTime.span(suspect.fault().atNanos()));
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.report.messages;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
@@ -62,8 +61,8 @@ public sealed interface Cause {
     /** The election that is under way at this time, or else the next one. */
     static Optional<OfElection> election(Judged judged, long atNanos) {
         List<RoleSpan> attempts =
-                Lists.filter(judged.timeline().roles(), role -> role.role().stands());
-        return Lists.first(attempts, span -> span.toNanos() > atNanos)
+                judged.timeline().roles().stream().filter(role -> role.role().stands()).toList();
+        return attempts.stream().filter(span -> span.toNanos() > atNanos).findFirst()
                 .map(first -> new OfElection(attempts.stream()
                         .filter(span -> span.role().equals(first.role())
                                 && span.fromNanos() >= first.fromNanos()

@@ -1,6 +1,5 @@
 package dev.anachron.report.messages;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
@@ -25,7 +24,7 @@ public final class CauseNames {
                 .filter(operation -> operation.invokedNanos() == at
                         || (operation.invokedNanos() < at && at < operation.returnedNanos()))
                 .reduce((earlier, later) -> later)
-                .or(() -> Lists.first(ofClient, operation -> operation.invokedNanos() > at))
+                .or(() -> ofClient.stream().filter(operation -> operation.invokedNanos() > at).findFirst())
                 .map(Cause.OfRequest::new);
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.report.messages;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
@@ -58,7 +57,7 @@ public record HiddenQuorums(MessageDiagram diagram) {
                 .filter(arrow -> learners.find(Kind.NO_VOTE, arrow.from(), arrow.sentNanos())
                         .isEmpty())
                 .toList();
-        String deciding = Lists.first(incoming.reversed(), exchange::isDecisive)
+        String deciding = incoming.reversed().stream().filter(exchange::isDecisive).findFirst()
                 .filter(namesRequest.or(arrow -> Exchanges.names(arrow).isEmpty()))
                 .map(arrow -> arrow.message().text())
                 .orElse("");

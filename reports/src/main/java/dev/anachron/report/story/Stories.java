@@ -1,6 +1,5 @@
 package dev.anachron.report.story;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Limit;
@@ -108,7 +107,7 @@ public record Stories(Judged judged) {
 
     /** A number as a finding, whether or not it exceeds a limit; empty if it has no story. */
     public Optional<Finding> explainedNumber(Subject subject) {
-        return Lists.first(Limits.brokenIn(judged), limit -> limit.subject().equals(subject))
+        return Limits.brokenIn(judged).stream().filter(limit -> limit.subject().equals(subject)).findFirst()
                 .or(() -> subject instanceof Measure measure
                         ? Limits.broken(judged, zeroLimit(measure))
                         : Optional.empty())
@@ -138,10 +137,10 @@ public record Stories(Judged judged) {
         if (reruns.isEmpty()) {
             return steps;
         }
-        long lastNanos = Lists.max(steps, Verdict.Evidence::atNanos).orElse(0);
+        long lastNanos = steps.stream().mapToLong(Verdict.Evidence::atNanos).max().orElse(0);
         Verdict.Evidence last =
                 new Verdict.Evidence(Verdict.Evidence.OTHER_RUNS, lastNanos, reruns);
-        return Lists.concat(steps, List.of(last));
+        return Stream.concat(steps.stream(), Stream.of(last)).toList();
     }
 
     /** The steps of the story; the evidence if there is none. */

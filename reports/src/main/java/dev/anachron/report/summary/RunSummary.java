@@ -1,6 +1,5 @@
 package dev.anachron.report.summary;
 
-import dev.anachron.base.Lists;
 import dev.anachron.report.Judged;
 import dev.anachron.report.summary.TopicTable.Row;
 import dev.anachron.report.violation.Focus;
@@ -93,7 +92,7 @@ public record RunSummary(
     }
 
     public VariantSummary variant(Judged judged) {
-        return Lists.first(variants, variant -> variant.name().equals(judged.name()))
+        return variants.stream().filter(variant -> variant.name().equals(judged.name())).findFirst()
                 .orElseThrow();
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.report.summary;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
@@ -129,8 +128,7 @@ public final class ShownRequests {
         if (lastRead.isPresent()) {
             return lastRead;
         }
-        List<Operation> answered = Lists.filter(
-                run.history().operations(), operation -> operation.ok() && run.counts(operation));
+        List<Operation> answered = run.history().operations().stream().filter(operation -> operation.ok() && run.counts(operation)).toList();
         List<Operation> candidates =
                 latency ? answered : ofClientWithOutage(underMostFaults(answered, run), run);
         boolean reads = OperationLatency.of(subject)
@@ -186,9 +184,8 @@ public final class ShownRequests {
 
     /** The first final read; or else the last read, if it began after every fault had begun. */
     private static Optional<Operation> lastRead(Dossier run) {
-        List<Operation> reads = Lists.filter(
-                run.history().operations(), operation -> operation.ok() && operation.isRead());
-        return Lists.first(reads, run.history()::isFinal)
+        List<Operation> reads = run.history().operations().stream().filter(operation -> operation.ok() && operation.isRead()).toList();
+        return reads.stream().filter(run.history()::isFinal).findFirst()
                 .or(() -> reads.stream()
                         .max(Comparator.comparingLong(Operation::invokedNanos))
                         .filter(last -> run.timeline().faults().stream()
@@ -211,16 +208,15 @@ public final class ShownRequests {
     private static List<Operation> underMostFaults(List<Operation> requests, Dossier run) {
         ToLongFunction<Operation> around =
                 faultsThroughout(requests, run.timeline().faults());
-        long most = Lists.max(requests, around).orElse(0);
-        return Lists.filter(requests, request -> around.applyAsLong(request) == most);
+        long most = requests.stream().mapToLong(around).max().orElse(0);
+        return requests.stream().filter(request -> around.applyAsLong(request) == most).toList();
     }
 
     /** The requests of the client with the longest outage. The strip shows the answers of one client, which must not hide the outage that the text names. */
     private static List<Operation> ofClientWithOutage(List<Operation> answered, Dossier run) {
         List<Operation> ofClient = Outages.longest(run)
                 .map(Outage::client)
-                .map(client -> Lists.filter(
-                        answered, operation -> operation.client().owner().equals(client.owner())))
+                .map(client -> answered.stream().filter(operation -> operation.client().owner().equals(client.owner())).toList())
                 .orElse(List.of());
         return ofClient.isEmpty() ? answered : ofClient;
     }
@@ -243,7 +239,7 @@ public final class ShownRequests {
             lasting.removeIf(span -> !span.contains(request.invokedNanos()));
             counts.put(
                     request.id(),
-                    Lists.count(lasting, span -> span.contains(request.returnedNanos())));
+                    lasting.stream().filter(span -> span.contains(request.returnedNanos())).count());
         }
         return request -> counts.getOrDefault(request.id(), 0L);
     }

@@ -1,7 +1,6 @@
 package dev.anachron.report.violation;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.CountedErrors;
@@ -49,11 +48,10 @@ public final class SimilarViolations {
             return stale(dossier);
         }
         if (focus.finding().verdict().violation() instanceof Violation.LostWrite) {
-            return Lists.map(Losses.writes(dossier), Operation::id);
+            return Losses.writes(dossier).stream().map(Operation::id).toList();
         }
         if (!OverwrittenUpdates.of(dossier).isEmpty()) {
-            return Lists.map(
-                    OverwrittenUpdates.of(dossier), update -> update.lost().id());
+            return OverwrittenUpdates.of(dossier).stream().map(update -> update.lost().id()).toList();
         }
         Operation wrong = focus.wrong();
         boolean isClaim = wrong != null && wrong.command() instanceof Command.PutIfAbsent;
@@ -121,7 +119,7 @@ public final class SimilarViolations {
                         || operation.value().equals(Value.NIL))
                 .toList();
         List<Operation> ended =
-                Lists.sorted(reads, Comparator.comparingLong(Operation::returnedNanos));
+                reads.stream().sorted(Comparator.comparingLong(Operation::returnedNanos)).toList();
         SortedMap<String, Operation> newest = new TreeMap<>();
         List<Integer> inverted = new ArrayList<>();
         int endedIndex = 0;

@@ -3,7 +3,6 @@ package dev.anachron.report.warning;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Enumerations;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Measures;
 import dev.anachron.check.measure.HiddenOutages;
@@ -220,7 +219,7 @@ public final class LoadNotices {
         runs.forEach(run -> byName.put(
                 run.name(),
                 sentence.apply(run).map(Warning::besideAnswer).stream().toList()));
-        return Lists.map(Warning.sentences(byName), text -> new Warning(kind, text));
+        return Warning.sentences(byName).stream().map(text -> new Warning(kind, text)).toList();
     }
 
     /** A sentence for each group of variants whose differences changed no event. */
@@ -229,7 +228,7 @@ public final class LoadNotices {
                 run -> List.of(run.trace().hash(), run.setup().measuring());
         return Grouping.by(runs.stream(), outcome).values().stream()
                 .filter(same -> same.size() > 1)
-                .map(same -> Lists.map(same, Judged::name))
+                .map(same -> same.stream().map(Judged::name).toList())
                 .map(names -> "The variants " + Enumerations.all(names)
                         + " ran identically: their differences changed no event.")
                 .toList();

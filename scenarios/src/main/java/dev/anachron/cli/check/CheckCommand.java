@@ -1,7 +1,6 @@
 package dev.anachron.cli.check;
 
 import dev.anachron.base.ControlCharacters;
-import dev.anachron.base.Lists;
 import dev.anachron.check.SerialOrder;
 import dev.anachron.check.Verdict;
 import dev.anachron.cli.result.ResultSearch;
@@ -152,7 +151,7 @@ public final class CheckCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        levels = Lists.map(levels, LevelNames::ours);
+        levels = levels.stream().map(LevelNames::ours).toList();
         levels.forEach(this::checkLevel);
         if (budget != null && budget < 1) {
             throw usage("--budget " + budget + "; expected 1 or more");
@@ -212,7 +211,7 @@ public final class CheckCommand extends Subcommand {
                 () -> !levels.isEmpty() && SerialOrder.isSmall(read.history())
                         ? HistoryJudgement.of(read, AskedPromises.ALL, budget)
                         : unhinted);
-        List<Finding> findings = Lists.map(unhinted, hints::addedTo);
+        List<Finding> findings = unhinted.stream().map(hints::addedTo).toList();
         return new JudgedFile(
                 findings,
                 HistoryJudgement.deciding(findings, asked()),

@@ -1,7 +1,6 @@
 package dev.anachron.cli.check;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
@@ -161,7 +160,7 @@ final class ViolationHints {
                     : " (That is for a queue that keeps its order; --model unordered-queue is for one that does"
                             + " not.)";
         }
-        return Lists.first(shown, observer -> mayBeInitial(observer, model))
+        return shown.stream().filter(observer -> mayBeInitial(observer, model)).findFirst()
                 .filter(observer -> initialValueHelps(edn(valueFound(observer)), model))
                 .map(observer -> " (If " + observer.command().key() + " held "
                         + edn(valueFound(observer))

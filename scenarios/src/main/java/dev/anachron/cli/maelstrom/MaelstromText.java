@@ -2,7 +2,6 @@ package dev.anachron.cli.maelstrom;
 
 import dev.anachron.base.ControlCharacters;
 import dev.anachron.base.Digits;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
@@ -45,9 +44,9 @@ final class MaelstromText {
         this.judged = judged;
         this.layout = Layout.wrapping(terminal);
         List<Subject> expected =
-                Lists.map(judged.expectations(), met -> met.expectation().subject());
+                judged.expectations().stream().map(met -> met.expectation().subject()).toList();
         this.promised =
-                Lists.filter(judged.findings(), finding -> expected.contains(finding.subject()));
+                judged.findings().stream().filter(finding -> expected.contains(finding.subject())).toList();
     }
 
     /** A program's line for the terminal. Stack traces are indented with tabs. */

@@ -1,6 +1,5 @@
 package dev.anachron.cli.result;
 
-import dev.anachron.base.Lists;
 import dev.anachron.cli.option.ForceArgument;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
@@ -91,8 +90,8 @@ public final class ExportCommand extends Subcommand {
     }
 
     private Export export() {
-        List<String> names = Lists.map(Export.ALL, Export::name);
-        return Lists.first(Export.ALL, export -> export.name().equals(format))
+        List<String> names = Export.ALL.stream().map(Export::name).toList();
+        return Export.ALL.stream().filter(export -> export.name().equals(format)).findFirst()
                 .orElseThrow(() -> format.isEmpty()
                         ? usage("missing --format; expected " + Nearest.oneOf(names))
                         : unknown("format", format, names));

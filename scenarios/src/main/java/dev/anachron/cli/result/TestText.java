@@ -1,7 +1,6 @@
 package dev.anachron.cli.result;
 
 import dev.anachron.base.Counts;
-import dev.anachron.base.Lists;
 import dev.anachron.cli.result.TestCommand.TestResult;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.JUnitXml.Outcome;
@@ -87,7 +86,7 @@ record TestText(Terminal terminal, boolean details) {
     }
 
     void sum(List<TestResult> all) {
-        long same = Lists.count(all, TestResult::same);
+        long same = all.stream().filter(TestResult::same).count();
         terminal.line(Counts.of(all.size(), "test") + ", " + same + " the same"
                 + (details || same == all.size() ? "" : "; --details shows the events"));
     }
@@ -124,7 +123,7 @@ record TestText(Terminal terminal, boolean details) {
                                     verdicts,
                                     Outcome.FAILED,
                                     "",
-                                    Lists.map(compared.changedVerdicts(), TestText::sentence)));
+                                    compared.changedVerdicts().stream().map(TestText::sentence).toList()));
             compared.untested()
                     .forEach(expect -> tests.add(new Test(
                             compared.variant() + ": " + expect,

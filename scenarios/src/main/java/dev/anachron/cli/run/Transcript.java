@@ -3,7 +3,6 @@ package dev.anachron.cli.run;
 import dev.anachron.answer.ShortStory;
 import dev.anachron.answer.Story;
 import dev.anachron.base.Counts;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
@@ -176,7 +175,7 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     /** Of promises that were broken in the same way, finds the promise with a story. */
     private static Optional<Finding> withStory(Judged judged, List<Finding> same) {
-        return Lists.first(same, new Stories(judged)::explains);
+        return same.stream().filter(new Stories(judged)::explains).findFirst();
     }
 
     private static boolean needsReason(
@@ -191,7 +190,7 @@ public record Transcript(Terminal terminal, Layout layout) {
         if (!drawn.isNothing()) {
             field(
                     "drawn",
-                    Lists.join("; ", drawn.values(), value -> value.name() + " " + value.text()));
+                    drawn.values().stream().map(value -> value.name() + " " + value.text()).collect(Collectors.joining("; ")));
         }
     }
 
@@ -219,7 +218,7 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     /** The weakest broken isolation levels, with the number of others, since there are many. */
     private static String weakest(List<Subject> broken, Map<Promise, Verdict> verdicts) {
-        List<Subject> levels = Lists.filter(broken, Isolation.USUAL::has);
+        List<Subject> levels = broken.stream().filter(Isolation.USUAL::has).toList();
         List<Subject> causes = Stream.concat(
                         broken.stream().filter(name -> !levels.contains(name)), levels.stream())
                 .filter(name -> !Isolation.USUAL.followsFromWeaker(verdicts, name))
@@ -269,7 +268,7 @@ public record Transcript(Terminal terminal, Layout layout) {
     private void printReason(List<Finding> alike) {
         Verdict verdict = alike.getFirst().verdict();
         String word = terminal.coloured(verdict.status(), Findings.word(verdict.status()));
-        String names = Lists.join(", ", alike, finding -> finding.subject().key());
+        String names = alike.stream().map(finding -> finding.subject().key()).collect(Collectors.joining(", "));
         layout.line("  ", names + " " + word + ": " + verdict.reason());
     }
 
@@ -346,8 +345,7 @@ public record Transcript(Terminal terminal, Layout layout) {
     }
 
     private static List<StepResult> asSteps(List<Verdict.Evidence> steps) {
-        return Lists.map(
-                steps, step -> new StepResult(step.atNanos(), step.operation(), "", step.text()));
+        return steps.stream().map(step -> new StepResult(step.atNanos(), step.operation(), "", step.text())).toList();
     }
 
     private void steps(List<StepResult> steps) {
@@ -428,7 +426,7 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     /** How many expectations were met; empty if there were none. */
     Optional<String> conclusion(Report report) {
-        List<Met> outcomes = Lists.flatMap(report.variants(), judged -> judged.expectations());
+        List<Met> outcomes = report.variants().stream().flatMap(judged -> judged.expectations().stream()).toList();
         long all = outcomes.size();
         if (all == 0) {
             return Optional.empty();
@@ -437,11 +435,9 @@ public record Transcript(Terminal terminal, Layout layout) {
                 .mapToLong(judged -> new Vacuity(judged).untested().size())
                 .sum();
         long met = report.variants().stream()
-                .mapToLong(judged -> Lists.count(
-                        judged.expectations(),
-                        outcome -> outcome.met() && !new Vacuity(judged).idle(outcome)))
+                .mapToLong(judged -> judged.expectations().stream().filter(outcome -> outcome.met() && !new Vacuity(judged).idle(outcome)).count())
                 .sum();
-        long undecided = all - met - untested - Lists.count(outcomes, Met::refuted);
+        long undecided = all - met - untested - outcomes.stream().filter(Met::refuted).count();
         String count = met + " of " + all + " expectations of the scenario met"
                 + (undecided == 0 ? "" : ", " + undecided + " expected only with some seeds")
                 + (untested == 0 ? "" : ", " + untested + " untested");

@@ -1,6 +1,5 @@
 package dev.anachron.cli.scenario;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.InvalidScenarioException.Topic;
 import dev.anachron.load.InvalidScenarioException.Topics;
 import dev.anachron.text.Resources;
@@ -24,7 +23,7 @@ public final class ExampleSheet {
     private ExampleSheet() {}
 
     public static List<String> lines() {
-        return Lists.map(linesWithMarks(), line -> line.split(MARK_SEPARATOR, -1)[0]);
+        return linesWithMarks().stream().map(line -> line.split(MARK_SEPARATOR, -1)[0]).toList();
     }
 
     private static List<String> linesWithMarks() {
@@ -40,7 +39,7 @@ public final class ExampleSheet {
         List<Sample> chosen = files.stream()
                 .flatMap(file -> file.topics().stream()
                         .flatMap(topic -> choose(
-                                Lists.filter(all, sample -> sample.fits(file.protocol())), topic)))
+                                all.stream().filter(sample -> sample.fits(file.protocol())).toList(), topic)))
                 .toList();
         err.println("For examples of all sections, type: anachron help validate");
         if (!chosen.isEmpty()) {

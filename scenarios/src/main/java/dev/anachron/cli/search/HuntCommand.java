@@ -1,6 +1,5 @@
 package dev.anachron.cli.search;
 
-import dev.anachron.base.Lists;
 import dev.anachron.cli.option.EngineArguments;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.option.SweepArguments;
@@ -140,7 +139,7 @@ public final class HuntCommand extends Subcommand {
                 new HuntProgress(terminal(), budget, folder(root, scenario, variant, 1))) {
             Hunt.Result result = hunt.run(
                     scenario.seed(), budget, machines.engine, machines.master, jobs, progress);
-            List<FailedRun> all = Lists.concat(result.failedRuns(), result.lookalikes());
+            List<FailedRun> all = Stream.concat(result.failedRuns().stream(), result.lookalikes().stream()).toList();
             progress.found(all);
             if (all.isEmpty() || hunting.all) {
                 text.statistics(result.statistics(), result.failedRuns().size());

@@ -4,7 +4,6 @@ import dev.anachron.answer.RunTable;
 import dev.anachron.answer.SweepAnswer;
 import dev.anachron.answer.SweepTable;
 import dev.anachron.base.Counts;
-import dev.anachron.base.Lists;
 import dev.anachron.cli.terminal.FittedTable;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
@@ -104,11 +103,11 @@ final class SweepText {
 
     private void printExpectations() {
         List<ExpectationResult> all =
-                Lists.flatMap(summary.tallies(), tally -> tally.expectations());
+                summary.tallies().stream().flatMap(tally -> tally.expectations().stream()).toList();
         if (all.isEmpty()) {
             return;
         }
-        long met = Lists.count(all, result -> result.outcome() == SearchOutcome.MET);
+        long met = all.stream().filter(result -> result.outcome() == SearchOutcome.MET).count();
         layout.line(met + " of " + all.size() + " expectations of the scenario met."
                 + answer.meetingExpectations()
                         .filter(text -> summary.outcome() != SearchOutcome.MET)

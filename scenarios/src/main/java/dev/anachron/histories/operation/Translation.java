@@ -1,7 +1,6 @@
 package dev.anachron.histories.operation;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -257,7 +256,7 @@ public final class Translation {
     private String transactionError(int number) {
         String expected =
                 "a transaction of " + number + " operations; expected a single operation here";
-        return Lists.first(recorded, recorded -> recorded.function != Function.TRANSACTION)
+        return recorded.stream().filter(recorded -> recorded.function != Function.TRANSACTION).findFirst()
                 .map(recorded -> expected + ", since line " + recorded.place.line() + " has a :"
                         + recorded.function.text() + " without a transaction")
                 .orElse(expected + ". Without --model the whole history is judged as transactions");

@@ -1,6 +1,5 @@
 package dev.anachron.load.course;
 
-import dev.anachron.base.Lists;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A "Break it" exercise: readers reach a goal with a few actions, and then find settings that withstand them.
@@ -48,7 +48,7 @@ public record Challenge(
         List<List<String>> all = new ArrayList<>(List.of(List.of()));
         settings.forEach((path, values) -> {
             for (List<String> before : List.copyOf(all)) {
-                values.forEach(value -> all.add(Lists.concat(before, List.of(path + "=" + value))));
+                values.forEach(value -> all.add(Stream.concat(before.stream(), Stream.of(path + "=" + value)).toList()));
             }
         });
         return all.stream().skip(1).sorted(Comparator.comparingInt(List::size)).toList();

@@ -1,7 +1,6 @@
 package dev.anachron.load.experiment;
 
 import dev.anachron.base.Digits;
-import dev.anachron.base.Lists;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
@@ -103,13 +102,13 @@ public record SweepSection(
                 root.text("about").strip(),
                 fields.optional("seeds", SweepSection::seeds),
                 vary,
-                Lists.map(also, Fields.Word::text),
+                also.stream().map(Fields.Word::text).toList(),
                 labels(fields, vary));
     }
 
     private static Map<String, String> labels(Fields fields, List<Varied> vary) {
         Problems problems = fields.problems();
-        List<String> paths = Lists.map(vary, Varied::path);
+        List<String> paths = vary.stream().map(Varied::path).toList();
         Map<String, String> labels = new TreeMap<>();
         for (Entry entry :
                 fields.entries("labels", "a map such as { cluster.nodes: cluster size }")) {
@@ -154,8 +153,7 @@ public record SweepSection(
             if (list.items().isEmpty()) {
                 problems.add(tree.place(), "the list is empty; expected values such as [3, 5, 7]");
             }
-            return Lists.map(
-                    list.items(), item -> new Fields.Word(item.place(), TreeWriter.flow(item)));
+            return list.items().stream().map(item -> new Fields.Word(item.place(), TreeWriter.flow(item))).toList();
         }
         try {
             List<String> values;
@@ -165,7 +163,7 @@ public record SweepSection(
                 ValueRange range = ValueRange.read(Tree.textOf(tree));
                 values = range.points(range.usualPoints(), false);
             }
-            return Lists.map(values, value -> new Fields.Word(tree.place(), value));
+            return values.stream().map(value -> new Fields.Word(tree.place(), value)).toList();
         } catch (Malformed e) {
             problems.add(tree.place(), e.text());
             return List.of();

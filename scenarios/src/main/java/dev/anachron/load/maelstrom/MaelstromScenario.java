@@ -1,7 +1,6 @@
 package dev.anachron.load.maelstrom;
 
 import dev.anachron.base.Digits;
-import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.SubjectNames;
@@ -55,7 +54,7 @@ public final class MaelstromScenario {
                                 + timeoutNanos()),
                 "cluster:",
                 "  protocol: program",
-                "  nodes: " + Lists.map(test.nodes(), node -> "'" + node.replace("'", "''") + "'"),
+                "  nodes: " + test.nodes().stream().map(node -> "'" + node.replace("'", "''") + "'").toList(),
                 "  settings: { " + settings() + " }",
                 "network: { latency: " + latency() + ", clients: 50us, fifo: " + isConstant()
                         + " }",

@@ -1,6 +1,5 @@
 package dev.anachron.load.measured;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.text.Lookalikes;
@@ -148,7 +147,7 @@ final class CsvRows {
 
     /** All lines must have the same number of columns, since a space may also group thousands. */
     private static boolean hasColumnsBetweenSpaces(List<String> lines) {
-        List<String> rows = Lists.filter(lines, line -> !line.isBlank() && !line.startsWith("#"));
+        List<String> rows = lines.stream().filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
         List<Integer> widths =
                 rows.stream().map(line -> betweenSpaces(line).size()).distinct().toList();
         return widths.size() == 1
@@ -160,7 +159,7 @@ final class CsvRows {
     /** Whether this sign separates cells. It is only part of a cell's text if another separator is in all lines that have it, and in more. */
     private static boolean separates(String sign, List<String> lines) {
         List<String> with = linesWith(sign, lines);
-        List<String> withoutDecimals = Lists.map(with, line -> line.replaceAll("\\d,\\d", ""));
+        List<String> withoutDecimals = with.stream().map(line -> line.replaceAll("\\d,\\d", "")).toList();
         return !with.isEmpty()
                 && Stream.of(";", ",")
                         .noneMatch(other -> linesWith(other, withoutDecimals).size() == with.size()
@@ -168,6 +167,6 @@ final class CsvRows {
     }
 
     private static List<String> linesWith(String sign, List<String> lines) {
-        return Lists.filter(lines, line -> line.strip().contains(sign));
+        return lines.stream().filter(line -> line.strip().contains(sign)).toList();
     }
 }

@@ -1,7 +1,6 @@
 package dev.anachron.load.measured;
 
 import dev.anachron.base.Counts;
-import dev.anachron.base.Lists;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
@@ -97,7 +96,7 @@ final class MeasuredColumn {
             return List.of();
         }
         NumberStyle style = new NumberStyle(
-                Lists.map(data, row -> row.cell(column)), sample.cells().size() == 1);
+                data.stream().map(row -> row.cell(column)).toList(), sample.cells().size() == 1);
         noticeThousands(data, column, style);
         boolean bare =
                 data.stream().allMatch(row -> NUMBER.matcher(row.cell(column)).matches());
@@ -151,9 +150,9 @@ final class MeasuredColumn {
                 top.cells().size(), first == 0 ? 0 : rows.get(first - 1).cells().size());
         int[] lacking = IntStream.range(0, width)
                 .filter(i -> top.cell(i).isEmpty())
-                .filter(i -> 2 * Lists.count(some, row -> isValue(row.cell(i))) >= some.size())
+                .filter(i -> 2 * some.stream().filter(row -> isValue(row.cell(i))).count() >= some.size())
                 .toArray();
-        return Lists.first(some, row -> IntStream.of(lacking).allMatch(i -> isValue(row.cell(i))))
+        return some.stream().filter(row -> IntStream.of(lacking).allMatch(i -> isValue(row.cell(i)))).findFirst()
                 .orElse(top);
     }
 
@@ -172,7 +171,7 @@ final class MeasuredColumn {
     }
 
     private List<Row> withoutEmptyCells(List<Row> data, int column) {
-        List<Row> measured = Lists.filter(data, row -> !row.cell(column).isEmpty());
+        List<Row> measured = data.stream().filter(row -> !row.cell(column).isEmpty()).toList();
         List<Row> empty = Stream.concat(
                         data.stream().filter(row -> row.cell(column).isEmpty()), gaps(data))
                 .sorted(Comparator.comparingInt(Row::line))
@@ -224,7 +223,7 @@ final class MeasuredColumn {
     }
 
     private void noticeThousands(List<Row> data, int column, NumberStyle style) {
-        List<Row> ambiguous = Lists.filter(data, row -> style.isAmbiguous(row.cell(column)));
+        List<Row> ambiguous = data.stream().filter(row -> style.isAmbiguous(row.cell(column))).toList();
         if (!ambiguous.isEmpty()) {
             String cell = ambiguous.getFirst().cell(column);
             problems.notice(
@@ -240,7 +239,7 @@ final class MeasuredColumn {
     }
 
     private static long filledCells(Row row) {
-        return Lists.count(row.cells(), cell -> !cell.isEmpty());
+        return row.cells().stream().filter(cell -> !cell.isEmpty()).count();
     }
 
     private boolean isValue(String cell) {
@@ -270,7 +269,7 @@ final class MeasuredColumn {
                         .filter(i -> LATENCY_HEADING.matcher(heading.cell(i)).matches())
                         .boxed()
                         .toList();
-        List<Integer> latencyColumns = Lists.filter(all, named::contains);
+        List<Integer> latencyColumns = all.stream().filter(named::contains).toList();
         // The first measurement may be missing, and then its row shows only the other columns.
         if (named.size() == 1
                 && first.cell(named.getFirst()).isEmpty()

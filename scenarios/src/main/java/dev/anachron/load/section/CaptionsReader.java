@@ -1,6 +1,5 @@
 package dev.anachron.load.section;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.scenario.Caption;
@@ -26,7 +25,7 @@ public final class CaptionsReader {
 
     /** Returns all notes in order of time. */
     public List<Caption> captions() {
-        return Lists.sorted(captions, Comparator.comparingLong(Caption::atNanos));
+        return captions.stream().sorted(Comparator.comparingLong(Caption::atNanos)).toList();
     }
 
     private static String text(String written) throws Malformed {

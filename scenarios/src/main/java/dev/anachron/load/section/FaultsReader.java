@@ -1,6 +1,5 @@
 package dev.anachron.load.section;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
@@ -132,8 +131,8 @@ public final class FaultsReader {
     }
 
     public List<PlannedFault> read(@Nullable Tree tree, List<FaultKind> kinds) {
-        List<String> names = Lists.map(kinds, FaultKind::name);
-        List<String> keys = Lists.concat(TIMES, names);
+        List<String> names = kinds.stream().map(FaultKind::name).toList();
+        List<String> keys = Stream.concat(TIMES.stream(), names.stream()).toList();
         List<PlannedFault> faults = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(tree, "'faults'", problems)) {
             if (Tree.textOf(item).equals("none")) {
@@ -152,14 +151,14 @@ public final class FaultsReader {
 
     /** The key that names the kind of a written fault; empty if it has none. */
     public static String kindOf(Tree fault) {
-        return Lists.first(Tree.keysOf(fault), key -> !TIMES.contains(key)).orElse("");
+        return Tree.keysOf(fault).stream().filter(key -> !TIMES.contains(key)).findFirst().orElse("");
     }
 
     /** The form of a fault, for the schema. */
     public static Syntax syntax(List<FaultKind> kinds) {
         return Syntax.keys(
                 COMMON,
-                Lists.map(kinds, kind -> new Key(kind.name(), syntax(kind), kind.summary())));
+                kinds.stream().map(kind -> new Key(kind.name(), syntax(kind), kind.summary())).toList());
     }
 
     private static Syntax syntax(FaultKind kind) {
@@ -402,7 +401,7 @@ public final class FaultsReader {
             return null;
         }
         List<List<String>> groups =
-                Lists.map(ADD_OR_REMOVE, word -> targets.nodes(fields.find(word)));
+                ADD_OR_REMOVE.stream().map(word -> targets.nodes(fields.find(word))).toList();
         if (fields.has("add") == fields.has("remove")) {
             fields.missing(
                     tree.place(),
@@ -494,7 +493,7 @@ public final class FaultsReader {
     /** Reads the targets and the settings of a fault. */
     private @Nullable Fields fields(
             FaultKind kind, Tree tree, List<String> targetKeys, SettingsReader reader) {
-        List<String> keys = Lists.concat(targetKeys, reader.names());
+        List<String> keys = Stream.concat(targetKeys.stream(), reader.names().stream()).toList();
         String example = targetKeys.contains(ON)
                 ? targetKeys.getFirst() + ": leader"
                 : example(kind, targetKeys);
@@ -507,7 +506,7 @@ public final class FaultsReader {
      * comes first.
      */
     private static String example(FaultKind kind, List<String> targetKeys) {
-        return Lists.first(kind.settings(), setting -> !setting.fallback().isEmpty())
+        return kind.settings().stream().filter(setting -> !setting.fallback().isEmpty()).findFirst()
                 .map(setting -> setting.name() + ": " + setting.fallback())
                 .orElse(targetKeys.getFirst() + ": leader");
     }

@@ -1,6 +1,5 @@
 package dev.anachron.load.section;
 
-import dev.anachron.base.Lists;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultKind.Shape;
 import dev.anachron.fault.Faults;
@@ -368,7 +367,7 @@ public final class FieldTerms {
     }
 
     private static Optional<Hint> first(List<Term> terms, Guess guess) {
-        return Lists.first(terms, term -> term.fits(guess)).map(term -> term.hintFor(guess));
+        return terms.stream().filter(term -> term.fits(guess)).findFirst().map(term -> term.hintFor(guess));
     }
 
     /** A pattern for the sections of some steady faults. Other tools have such faults, too. */

@@ -1,6 +1,5 @@
 package dev.anachron.load.section;
 
-import dev.anachron.base.Lists;
 import dev.anachron.fault.FaultKind.Arguments;
 import dev.anachron.fault.partition.Shaped;
 import dev.anachron.load.yaml.Fields;
@@ -103,7 +102,7 @@ record PartitionReader(Problems problems, Parties parties, TargetsReader targets
             List<String> group = targets.parties(tree);
             Set<String> here = new TreeSet<>(group);
             group.forEach(word -> here.addAll(targets.members(word)));
-            Lists.first(here, named::contains)
+            here.stream().filter(named::contains).findFirst()
                     .ifPresent(twice -> problems.add(
                             tree.place(), "'" + twice + "' is in two groups of this partition"));
             named.addAll(here);

@@ -3,7 +3,6 @@ package dev.anachron.load.section;
 import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
-import dev.anachron.base.Lists;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
@@ -103,7 +102,7 @@ public final class SetupValues {
         Mapping whole = resolved.section("cluster");
         all.names(cluster.text("system"));
         List<Entry> versions =
-                Lists.filter(cluster.section("versions").entries(), all.effects::mayHaveEffect);
+                cluster.section("versions").entries().stream().filter(all.effects::mayHaveEffect).toList();
         all.settings(cluster.section("settings"), whole.section("settings"), versions);
         versions.forEach(all::version);
         whole.section("versions").entries().forEach(all::versionTimeouts);
@@ -200,8 +199,7 @@ public final class SetupValues {
     }
 
     private List<ScriptStep> steps(ClientPlan plan) {
-        return Lists.filter(
-                setup.script(), step -> step.client().equals(plan.settings().id()));
+        return setup.script().stream().filter(step -> step.client().equals(plan.settings().id())).toList();
     }
 
     private List<String> levelsOfSteps(ClientPlan plan, boolean reads) {
@@ -216,7 +214,7 @@ public final class SetupValues {
 
     private void settings(Mapping written, Mapping resolved, List<Entry> versions) {
         List<Setting> declared = setup.cluster().protocol().settings();
-        List<Setting> effective = Lists.filter(declared, UnusedSettings.acting(setup));
+        List<Setting> effective = declared.stream().filter(UnusedSettings.acting(setup)).toList();
         String main = protocol.equals("raft") ? "reads" : "replication";
         boolean chooses = effective.stream()
                 .anyMatch(setting ->

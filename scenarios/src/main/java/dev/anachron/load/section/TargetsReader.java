@@ -1,6 +1,5 @@
 package dev.anachron.load.section;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.fault.Targets;
 import dev.anachron.load.yaml.Fields;
@@ -9,6 +8,8 @@ import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Tree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
     static final String ALL = "all";
 
     private static final List<String> NODE_ROLES =
-            Lists.filter(Targets.ROLES, role -> !role.equals(Targets.CLIENTS));
+            Targets.ROLES.stream().filter(role -> !role.equals(Targets.CLIENTS)).toList();
 
     /** Targets of a fault on nodes. */
     List<String> nodes(@Nullable Tree tree) {
@@ -85,7 +86,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
             problems.add(
                     word.place(),
                     "each shard has a '" + text + "'; expected one of "
-                            + Lists.join(", ", shards(), shard -> Targets.of(text, shard)));
+                            + shards().stream().map(shard -> Targets.of(text, shard)).collect(Collectors.joining(", ")));
             return List.of();
         }
         boolean isName = parties.clients().contains(text) || parties.groups().containsKey(text);
@@ -111,7 +112,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
         } else if (parties.regions().containsKey(text)) {
             problems.add(word.place(), "'" + text + "' is a region; expected " + REGION + text);
         } else if (parties.certain()) {
-            problems.unknown(word.place(), "target", text, Lists.concat(possible, roles));
+            problems.unknown(word.place(), "target", text, Stream.concat(possible.stream(), roles.stream()).toList());
         }
         return List.of();
     }
@@ -150,7 +151,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
     }
 
     private List<String> shards() {
-        return Lists.map(parties.shards().all(), Shard::name);
+        return parties.shards().all().stream().map(Shard::name).toList();
     }
 
     private List<String> region(Fields.Word word, List<String> possible) {
@@ -167,7 +168,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
                     word.place(), "region", name, List.copyOf(parties.regions().keySet()));
             return List.of();
         }
-        List<String> inRegion = Lists.filter(members, possible::contains);
+        List<String> inRegion = members.stream().filter(possible::contains).toList();
         if (inRegion.isEmpty() && parties.certain()) {
             problems.add(
                     word.place(),

@@ -1,6 +1,5 @@
 package dev.anachron.load.section;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
@@ -107,7 +106,7 @@ public final class ToldReader {
     /** The items under a key that can be read, and whose variants ran. */
     private <T> List<T> readSelected(
             String key, Function<Tree, @Nullable T> reader, Predicate<T> ran) {
-        return Lists.filter(Fields.readEach(items(key), reader), ran);
+        return Fields.readEach(items(key), reader).stream().filter(ran).toList();
     }
 
     /**
@@ -122,8 +121,7 @@ public final class ToldReader {
                 continue;
             }
             if (ran(slide)) {
-                List<Variant> shown = Lists.filter(
-                        running, variant -> slide.variants().contains(storedName(variant.name())));
+                List<Variant> shown = running.stream().filter(variant -> slide.variants().contains(storedName(variant.name()))).toList();
                 SlidesReader.checkNames((Mapping) item, shown, problems);
             } else if (isUserFile) {
                 problems.notice(
@@ -176,7 +174,7 @@ public final class ToldReader {
     private Mapping within(Mapping root, String key, Predicate<Tree> wanted) {
         Tree written = root.value(key);
         List<Tree> all = items(key);
-        List<Tree> kept = Lists.filter(all, wanted);
+        List<Tree> kept = all.stream().filter(wanted).toList();
         if (written == null || kept.size() == all.size()) {
             return root;
         }
@@ -271,7 +269,7 @@ public final class ToldReader {
         if (content.group(2) == null && content.group(3) == null && variants.contains(name)) {
             return new Named(storedName(name));
         }
-        List<String> possible = Lists.concat(values, variants);
+        List<String> possible = Stream.concat(values.stream(), variants.stream()).toList();
         problems.unknown(place, "measure or variant", name, possible);
         return new Words("");
     }

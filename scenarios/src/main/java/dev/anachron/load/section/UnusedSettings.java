@@ -1,7 +1,6 @@
 package dev.anachron.load.section;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.Guarantee;
@@ -101,7 +100,7 @@ public final class UnusedSettings {
     }
 
     private static List<Entry> entries(@Nullable Tree tree) {
-        return Lists.filter(Tree.entriesOf(tree), entry -> !entry.value().isNothing());
+        return Tree.entriesOf(tree).stream().filter(entry -> !entry.value().isNothing()).toList();
     }
 
     // Protocols and workloads
@@ -233,8 +232,7 @@ public final class UnusedSettings {
     public static @Nullable ClientPlan plan(Mapping written, Setup setup) {
         String name = written.text("name");
         String first = written.value("count") == null ? name : name + "1";
-        return Lists.first(
-                        setup.clients(), client -> client.settings().id().name().equals(first))
+        return setup.clients().stream().filter(client -> client.settings().id().name().equals(first)).findFirst()
                 .orElse(null);
     }
 

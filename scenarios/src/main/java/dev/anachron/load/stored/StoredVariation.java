@@ -1,6 +1,5 @@
 package dev.anachron.load.stored;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.yaml.Changes;
@@ -25,7 +24,7 @@ record StoredVariation(Mapping stored, Mapping today) {
         List<Entry> old = Tree.entriesOf(sweep.value("vary"));
         List<Entry> all = new ArrayList<>();
         for (Entry entry : old) {
-            Lists.first(rewritings(entry), other -> givesSameRuns(entry, other))
+            rewritings(entry).stream().filter(other -> givesSameRuns(entry, other)).findFirst()
                     .ifPresentOrElse(
                             all::add,
                             () -> notices.notice(
@@ -85,8 +84,7 @@ record StoredVariation(Mapping stored, Mapping today) {
                         Changes.apply(ResolvedYaml.variant(root, plan, ignored), change, ignored))
                 .map(tree -> migrate ? StoredVariant.migrated(tree, head.seed(), ignored) : tree)
                 .map(tree -> StoredScenario.SECTIONS.stream()
-                        .map(key -> Lists.map(
-                                Tree.itemsOf(tree.value(key)), StoredVariation::unordered))
+                        .map(key -> Tree.itemsOf(tree.value(key)).stream().map(StoredVariation::unordered).toList())
                         .toList())
                 .toList();
     }

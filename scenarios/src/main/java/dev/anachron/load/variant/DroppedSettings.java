@@ -1,6 +1,5 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.section.LatencyReader;
 import dev.anachron.load.yaml.AllClients;
@@ -43,7 +42,7 @@ public final class DroppedSettings {
         }
         List<Entry> kept = new ArrayList<>();
         for (Entry entry : map.entries()) {
-            List<String> below = Lists.concat(path, List.of(entry.key()));
+            List<String> below = Stream.concat(path.stream(), Stream.of(entry.key())).toList();
             if (!entry.value().isNothing()
                     || isChoice(path, Changes.valueAt(root, path))
                     || Changes.valueAt(root, below) == null) {
@@ -105,7 +104,7 @@ public final class DroppedSettings {
             return;
         }
         for (Entry old : Tree.entriesOf(Changes.valueAt(root, path))) {
-            List<String> below = Lists.concat(path, List.of(old.key()));
+            List<String> below = Stream.concat(path.stream(), Stream.of(old.key())).toList();
             if (current.find(old.key()) != null) {
                 collectLost(root, variant, below, prefix + old.key() + ".", lost);
             } else if (!old.value().isNothing()

@@ -1,6 +1,5 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
@@ -93,7 +92,7 @@ public final class OmittedFaults {
     }
 
     private static List<String> omitted(Mapping fault) {
-        return Lists.map(Tree.itemsOf(fault.value(FaultsReader.OMITTED)), Tree::textOf);
+        return Tree.itemsOf(fault.value(FaultsReader.OMITTED)).stream().map(Tree::textOf).toList();
     }
 
     private static long atNanos(Mapping fault) {

@@ -1,6 +1,5 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.yaml.AllClients;
 import dev.anachron.load.yaml.Changes;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Named choices of a scenario: {@code parameters: { model: { ssd: {…}, disk: {…} } }}, where each
@@ -101,7 +101,7 @@ public final class Parameters {
                 && !change.key().contains(".")
                 && !ScenarioReader.KEYS.contains(change.key());
         if (unknown) {
-            List<String> possible = Lists.concat(choicesByName.keySet(), ScenarioReader.KEYS);
+            List<String> possible = Stream.concat(choicesByName.keySet().stream(), ScenarioReader.KEYS.stream()).toList();
             problems.unknown(change.place(), "key", change.key(), possible);
         }
         return unknown;
@@ -149,7 +149,7 @@ public final class Parameters {
             }
         }
         if (word != null) {
-            List<String> possible = Lists.map(choices, Entry::key);
+            List<String> possible = choices.stream().map(Entry::key).toList();
             problems.unknown(wanted.place(), wanted.key(), word, possible);
         }
         return choices.getFirst();

@@ -1,6 +1,5 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
@@ -112,7 +111,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             }
             return new ResolvedNemesis(
                     withConvergence(changed),
-                    new Drawn(values, Lists.map(faults, TreeWriter::flow)));
+                    new Drawn(values, faults.stream().map(TreeWriter::flow).toList()));
         }
 
         private static String inOrder(List<String> core, Shards shards) {
@@ -220,13 +219,11 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
          * a node if this is required.
          */
         private List<RandomFaultKind> drawKinds(RandomStream stream) {
-            List<RandomFaultKind> kinds = Lists.filter(
-                    RandomFaultKind.OF_NEMESIS, kind -> nemesis.kinds().containsKey(kind.text()));
+            List<RandomFaultKind> kinds = RandomFaultKind.OF_NEMESIS.stream().filter(kind -> nemesis.kinds().containsKey(kind.text())).toList();
             if (!nemesis.swarm().kinds()) {
                 return kinds;
             }
-            List<Lot> lots = Lists.map(
-                    kinds, kind -> new Lot(kind, stream.child(kind.text()).nextDouble()));
+            List<Lot> lots = kinds.stream().map(kind -> new Lot(kind, stream.child(kind.text()).nextDouble())).toList();
             Lot best = lots.stream()
                     .filter(lot -> lot.kind().forGood() || !nemesis.core())
                     .max(Comparator.comparingDouble(Lot::luck))
@@ -242,7 +239,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
 
         private List<Tree> drawFaults(
                 List<RandomFaultKind> kinds, Shards shards, List<String> core) {
-            value("kinds", Lists.join(", ", kinds, RandomFaultKind::text));
+            value("kinds", kinds.stream().map(RandomFaultKind::text).collect(Collectors.joining(", ")));
             List<DrawnFault> strikes = new ArrayList<>();
             try {
                 strikes.addAll(NemesisFaults.draw(nemesis, kinds, shards, core, random));
@@ -251,10 +248,9 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             }
             SortedMap<String, Integer> counts = new TreeMap<>();
             strikes.forEach(strike -> counts.merge(strike.kind().text(), 1, Integer::sum));
-            String byKind = Lists.join(
-                    ", ", counts.entrySet(), entry -> entry.getValue() + " " + entry.getKey());
+            String byKind = counts.entrySet().stream().map(entry -> entry.getValue() + " " + entry.getKey()).collect(Collectors.joining(", "));
             value("faults", strikes.size() + (byKind.isEmpty() ? "" : ": " + byKind));
-            return Lists.map(strikes, DrawnFault::tree);
+            return strikes.stream().map(DrawnFault::tree).toList();
         }
 
         /** Adds the demand for convergence. Expectations of the scenario itself have precedence. */

@@ -1,6 +1,5 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.knob.KnobsReader;
@@ -16,6 +15,7 @@ import dev.anachron.text.SourcePosition;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Decides whether an author's text, such as the answer, may be shown for a run. The scenario stores
@@ -83,7 +83,7 @@ public record WrittenFor(List<String> fingerprints) {
     /** Takes the paths whose knobs are exceeded out of {@code answer-survives}, since the author vouches only for a knob's range. */
     static Mapping withinKnobs(Mapping root) {
         List<String> exceeded = KnobsReader.exceeded(root);
-        List<String> paths = Lists.map(survivedPaths(root, new Problems()), Fields.Word::text);
+        List<String> paths = survivedPaths(root, new Problems()).stream().map(Fields.Word::text).toList();
         List<String> kept = paths.stream()
                 .filter(path ->
                         exceeded.stream().noneMatch(knob -> (knob + ".").startsWith(path + ".")))
@@ -119,7 +119,7 @@ public record WrittenFor(List<String> fingerprints) {
         for (Fields.Word path : survivedPaths(withinKnobs(root), ignored)) {
             masked = Changes.apply(masked, TREES.entry(path.text(), "any"), ignored);
         }
-        return fingerprint(masked, Lists.concat(RUN_KEYS, List.of(EXPECT)));
+        return fingerprint(masked, Stream.concat(RUN_KEYS.stream(), Stream.of(EXPECT)).toList());
     }
 
     private static List<Fields.Word> survivedPaths(Mapping root, Problems problems) {

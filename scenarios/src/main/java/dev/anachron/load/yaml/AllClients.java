@@ -1,6 +1,5 @@
 package dev.anachron.load.yaml;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -66,7 +65,7 @@ public final class AllClients {
     /** First the changes that decide which clients exist, then those of all, then those of one. */
     static List<Entry> ordered(List<Entry> changes) {
         return changes.stream().anyMatch(change -> in(Changes.split(change.key())))
-                ? Lists.sorted(changes, Comparator.comparingInt(AllClients::rank))
+                ? changes.stream().sorted(Comparator.comparingInt(AllClients::rank)).toList()
                 : changes;
     }
 

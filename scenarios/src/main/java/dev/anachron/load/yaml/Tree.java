@@ -1,6 +1,5 @@
 package dev.anachron.load.yaml;
 
-import dev.anachron.base.Lists;
 import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +51,7 @@ public sealed interface Tree {
 
         /** A copy of the list in which every item is changed. */
         public Items withEach(UnaryOperator<Tree> change) {
-            return new Items(place, Lists.map(items, change));
+            return new Items(place, items.stream().map(change).toList());
         }
 
         /** A copy of the list in which every item that is a map is changed. */
@@ -136,7 +135,7 @@ public sealed interface Tree {
 
         /** A copy of the map in which every entry is changed. */
         public Mapping withEach(UnaryOperator<Entry> change) {
-            return new Mapping(place, Lists.map(entries, change));
+            return new Mapping(place, entries.stream().map(change).toList());
         }
 
         /** A copy of the map with a change to every map in the list under a key, if there is such a list. */
@@ -149,7 +148,7 @@ public sealed interface Tree {
         }
 
         public Mapping without(List<String> keys) {
-            return new Mapping(place, Lists.filter(entries, entry -> !keys.contains(entry.key())));
+            return new Mapping(place, entries.stream().filter(entry -> !keys.contains(entry.key())).toList());
         }
     }
 
@@ -199,7 +198,7 @@ public sealed interface Tree {
     }
 
     static List<String> keysOf(@Nullable Tree tree) {
-        return Lists.map(entriesOf(tree), Entry::key);
+        return entriesOf(tree).stream().map(Entry::key).toList();
     }
 
     /** The tree if it is a map; otherwise an empty map at this place. */

@@ -1,6 +1,5 @@
 package dev.anachron.program.language;
 
-import dev.anachron.base.Lists;
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.program.process.Launcher;
 import dev.anachron.program.process.VirtualClock;
@@ -84,7 +83,7 @@ public record GoPackage(Path place, Launcher launcher) {
         words.addAll(
                 inModule && Files.isDirectory(place)
                         ? List.of(".")
-                        : Lists.map(files(place), file -> "./" + file.getFileName()));
+                        : files(place).stream().map(file -> "./" + file.getFileName()).toList());
         launcher.handOver(folder);
         go(goRoot, words);
         if (FileStart.begin(executable).equals("!<ar")) {

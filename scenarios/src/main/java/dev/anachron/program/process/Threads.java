@@ -1,6 +1,5 @@
 package dev.anachron.program.process;
 
-import dev.anachron.base.Lists;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -184,7 +183,7 @@ public final class Threads implements AutoCloseable {
             for (Watched thread : watched) {
                 thread.before = read(thread.schedule);
             }
-            if (!complete && !living().equals(Lists.map(watched, thread -> thread.folder))) {
+            if (!complete && !living().equals(watched.stream().map(thread -> thread.folder).toList())) {
                 return false;
             }
             for (Watched thread : watched) {

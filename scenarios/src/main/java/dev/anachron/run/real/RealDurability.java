@@ -1,6 +1,5 @@
 package dev.anachron.run.real;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -26,7 +25,7 @@ record RealDurability(Verdict verdict, double lostWrites) {
         new ObservedLosses(new Dossier(run.history(), run.trace()), lost)
                 .lost()
                 .forEach(missing -> lost.add(missing.write()));
-        long acknowledged = Lists.count(run.history().operations(), BindingWrites::isBinding);
+        long acknowledged = run.history().operations().stream().filter(BindingWrites::isBinding).count();
         if (!lost.isEmpty()) {
             Operation first = lost.getFirst();
             return new RealDurability(

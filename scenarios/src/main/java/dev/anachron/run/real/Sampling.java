@@ -1,7 +1,6 @@
 package dev.anachron.run.real;
 
 import dev.anachron.base.Action;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -172,7 +171,7 @@ final class Sampling {
 
     private boolean faultMissed() {
         long planned =
-                Lists.count(setup.faults(), fault -> fault.fault().type() != FaultType.TIMEOUT);
+                setup.faults().stream().filter(fault -> fault.fault().type() != FaultType.TIMEOUT).count();
         return planned
                 > run.faults().stream()
                         .filter(fault -> fault.type() != FaultType.TIMEOUT
@@ -248,7 +247,7 @@ final class Sampling {
     /** The longest pause of writes. It counts from the first acknowledgement, since simulated nodes begin without a leader. */
     private double writePauseMillis() {
         List<Operation> changes =
-                Lists.filter(run.history().operations(), operation -> !operation.isRead());
+                run.history().operations().stream().filter(operation -> !operation.isRead()).toList();
         long[] ends = changes.stream()
                 .filter(Operation::ok)
                 .mapToLong(Operation::returnedNanos)
@@ -283,7 +282,7 @@ final class Sampling {
             List<Operation> within = ended.getOrDefault(i, List.of());
             double from = OverTime.seconds(windows.fromNanos(i));
             double to = OverTime.seconds(windows.toNanos(i));
-            long writes = Lists.count(within, operation -> !operation.isRead());
+            long writes = within.stream().filter(operation -> !operation.isRead()).count();
             all.add(new RunSample.Window(
                     (from + to) / 2,
                     (double) writes / (to - from),
@@ -298,7 +297,7 @@ final class Sampling {
     }
 
     private static double stalePercent(List<ReadStaleness> reads) {
-        return PERCENT * (double) Lists.count(reads, ReadStaleness::stale) / reads.size();
+        return PERCENT * (double) reads.stream().filter(ReadStaleness::stale).count() / reads.size();
     }
 
     private static double medianMillis(Stream<Operation> operations) {

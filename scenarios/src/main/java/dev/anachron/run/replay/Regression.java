@@ -1,6 +1,5 @@
 package dev.anachron.run.replay;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.SubjectNames;
 import dev.anachron.check.Verdict;
 import dev.anachron.load.InvalidScenarioException;
@@ -128,7 +127,7 @@ public final class Regression {
                 changedVerdicts(variant, now),
                 changedNumbers(stored, variant, now),
                 FailureStatus.of(variant, stored.unmet(variant), now),
-                Lists.map(new Vacuity(now).untested(), met -> met.expectation().text()));
+                new Vacuity(now).untested().stream().map(met -> met.expectation().text()).toList());
     }
 
     /** The stored numbers that the new run does not give. */
@@ -151,7 +150,7 @@ public final class Regression {
                 changed.put(measure.key(), new Change(measure.key(), before, repeated, ""));
             }
         });
-        return Lists.filter(changed.values(), change -> !change.then().equals(change.now()));
+        return changed.values().stream().filter(change -> !change.then().equals(change.now())).toList();
     }
 
     /** The changed verdicts. Checkers that did not exist then are left out. */

@@ -1,6 +1,5 @@
 package dev.anachron.search.explore;
 
-import dev.anachron.base.Lists;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultKind.Shape;
 import dev.anachron.fault.Faults;
@@ -95,7 +94,7 @@ record Frame(
     }
 
     private static FaultKind kind(List<String> keys) {
-        return Lists.first(Faults.ALL, kind -> keys.contains(kind.name())).orElseThrow();
+        return Faults.ALL.stream().filter(kind -> keys.contains(kind.name())).findFirst().orElseThrow();
     }
 
     /** The set-up until this moment. */

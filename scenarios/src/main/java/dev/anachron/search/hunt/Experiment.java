@@ -3,7 +3,6 @@ package dev.anachron.search.hunt;
 import static dev.anachron.search.hunt.FaultSampler.TREES;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
 import dev.anachron.check.convergence.Convergence;
 import dev.anachron.load.EditableScenario;
@@ -28,7 +27,7 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
     private static final int KEYS_AT_MOST = 4;
 
     Experiment {
-        faults = Lists.sorted(faults, Comparator.comparingLong(RandomFault::atNanos));
+        faults = faults.stream().sorted(Comparator.comparingLong(RandomFault::atNanos)).toList();
     }
 
     static long drawSeed(RandomStream random) {
@@ -56,7 +55,7 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
 
     private Experiment without(RandomFaultKind kind) {
         return new Experiment(
-                configuration, seed, Lists.filter(faults, fault -> fault.kind() != kind), endNanos);
+                configuration, seed, faults.stream().filter(fault -> fault.kind() != kind).toList(), endNanos);
     }
 
     /** The experiment as a scenario. */
@@ -86,6 +85,6 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
         }
         return faults.isEmpty()
                 ? draft
-                : draft.with("faults", TREES.of(Lists.map(faults, RandomFault::tree)));
+                : draft.with("faults", TREES.of(faults.stream().map(RandomFault::tree).toList()));
     }
 }

@@ -3,7 +3,6 @@ package dev.anachron.search.hunt;
 import static dev.anachron.search.hunt.FaultSampler.TREES;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
@@ -212,7 +211,7 @@ final class HuntedScenario {
                 .map(Checker::promise)
                 .filter(promise -> promise != Promise.NO_EXCEPTIONS)
                 .toList();
-        List<Subject> limited = Lists.map(limits, Expectation::subject);
+        List<Subject> limited = limits.stream().map(Expectation::subject).toList();
         List<Subject> possible = Stream.<List<? extends Subject>>of(
                         known,
                         limited,
@@ -391,11 +390,10 @@ final class HuntedScenario {
         List<Setting> settings = calm.cluster().protocol().settings();
         SortedMap<String, List<String>> values = new TreeMap<>();
         scope.varied().forEach((name, given) -> {
-            Setting setting = Lists.first(
-                            settings, candidate -> candidate.name().equals(name))
+            Setting setting = settings.stream().filter(candidate -> candidate.name().equals(name)).findFirst()
                     .orElseThrow(() -> new UnhuntableException("'" + name
                             + "' is no setting of the protocol"
-                            + Nearest.expectation(name, Lists.map(settings, Setting::name))));
+                            + Nearest.expectation(name, settings.stream().map(Setting::name).toList())));
             List<String> choices = !given.isEmpty()
                     ? given
                     : setting.kind() == Setting.Kind.FLAG

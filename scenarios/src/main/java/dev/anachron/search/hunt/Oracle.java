@@ -1,6 +1,5 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
@@ -119,7 +118,7 @@ record Oracle(HuntedScenario hunted, LongConsumer overseer, boolean endsAtBroken
      * the removed node may not know of it (Raft dissertation, section 4.2.3).
      */
     private static boolean mustRecover(Setup setup) {
-        long lasting = Lists.count(setup.faults(), LivenessWatch::isForGood);
+        long lasting = setup.faults().stream().filter(LivenessWatch::isForGood).count();
         boolean removes = setup.faults().stream()
                 .anyMatch(planned -> planned.fault().type() == FaultType.REMOVAL);
         boolean disordered = setup.cluster().protocol().reliesOnOrder()
@@ -239,7 +238,7 @@ record Oracle(HuntedScenario hunted, LongConsumer overseer, boolean endsAtBroken
     }
 
     private static List<Checker> checkers(List<Promise> promises) {
-        return Lists.map(promises, promise -> Objects.requireNonNull(CHECKERS.get(promise)));
+        return promises.stream().map(promise -> Objects.requireNonNull(CHECKERS.get(promise))).toList();
     }
 
     /** Whether all is healed, and the last reads come late enough. The checker allows a second, and long timeouts need more. */

@@ -2,7 +2,6 @@ package dev.anachron.search.hunt;
 
 import static dev.anachron.search.hunt.FaultSampler.TREES;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Tree;
@@ -21,7 +20,7 @@ record TimeScales(long timeoutNanos, long latencyNanos, long gapNanos) {
         long longest = hunted.longestTimeoutNanos();
         long timeout = random.chance(0.8) ? longest : random.pick(hunted.timeoutsNanos);
         // A much shorter timer would make the experiment dense with faults and operations.
-        long shortest = Lists.first(hunted.timeoutsNanos, nanos -> nanos >= longest / 30)
+        long shortest = hunted.timeoutsNanos.stream().filter(nanos -> nanos >= longest / 30).findFirst()
                 .orElseThrow();
         long latency =
                 Times.rounded(Math.min(shortest / 5, timeout / random.pick(List.of(100, 50, 25))));

@@ -1,6 +1,5 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.base.Lists;
 import dev.anachron.fault.Cue;
 import dev.anachron.load.section.MessageTypes;
 import dev.anachron.spi.Administer;
@@ -11,6 +10,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the kinds of events (cues) and message types that a hunt's runs have shown. Drawn faults wait only for these, since others may never come. */
@@ -30,7 +30,7 @@ final class Vocabulary {
     Vocabulary(Protocol protocol) {
         List<String> ofNodes = MessageTypes.ofNodes(protocol);
         this.declared =
-                ofNodes.isEmpty() ? ofNodes : Lists.concat(ofNodes, MessageTypes.OF_CLIENTS);
+                ofNodes.isEmpty() ? ofNodes : Stream.concat(ofNodes.stream(), MessageTypes.OF_CLIENTS.stream()).toList();
     }
 
     /** A copy, which grows by itself. */

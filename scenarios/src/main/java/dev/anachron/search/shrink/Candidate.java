@@ -1,7 +1,6 @@
 package dev.anachron.search.shrink;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -322,6 +321,6 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
             }
         }
         return new Candidate(
-                moved, Lists.map(steps, step -> step.at(to.applyAsLong(step.atNanos()))), through);
+                moved, steps.stream().map(step -> step.at(to.applyAsLong(step.atNanos()))).toList(), through);
     }
 }

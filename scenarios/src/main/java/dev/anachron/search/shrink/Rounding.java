@@ -1,6 +1,5 @@
 package dev.anachron.search.shrink;
 
-import dev.anachron.base.Lists;
 import dev.anachron.scenario.Setup;
 
 import java.util.Comparator;
@@ -16,8 +15,7 @@ record Rounding(Trying trying) {
 
     void run() {
         // This saves a try for each event of a long script.
-        trying.adoptFirstFailing(Lists.map(
-                UNITS_NANOS, unit -> moved(moment -> moment + Math.floorMod(-moment, unit))));
+        trying.adoptFirstFailing(UNITS_NANOS.stream().map(unit -> moved(moment -> moment + Math.floorMod(-moment, unit))).toList());
         for (long at : trying.smallest().moments(trying.setup())) {
             trying.adoptFirstFailing(UNITS_NANOS.stream()
                     .filter(unit -> at % unit != 0)
@@ -31,6 +29,6 @@ record Rounding(Trying trying) {
     private Candidate moved(LongUnaryOperator to) {
         Candidate moved = trying.smallest().moved(trying.setup(), to);
         return moved.with(
-                Lists.sorted(moved.steps(), Comparator.comparingLong(Setup.ScriptStep::atNanos)));
+                moved.steps().stream().sorted(Comparator.comparingLong(Setup.ScriptStep::atNanos)).toList());
     }
 }

@@ -3,7 +3,6 @@ package dev.anachron.search.shrink;
 import static dev.anachron.base.SimTime.MILLI;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.load.EditableScenario;
@@ -153,14 +152,12 @@ record Shrinking(Trying trying) {
         trying.removeUnneeded(
                 clients,
                 kept -> current.with(frame -> keeping(frame, clients, kept))
-                        .with(Lists.filter(
-                                current.steps(),
-                                step -> kept.contains(step.client().name()))));
+                        .with(current.steps().stream().filter(step -> kept.contains(step.client().name())).toList()));
     }
 
     /** Removes nodes. A smaller cluster may need smaller quorums, so each subset is also tried with majorities. */
     private void removeNodes() {
-        List<String> nodes = Lists.map(trying.setup().cluster().nodes(), NodeId::name);
+        List<String> nodes = trying.setup().cluster().nodes().stream().map(NodeId::name).toList();
         Candidate current = smallest().with("cluster.nodes", nodes.toString());
         if (nodes.size() > FEW_NODES) {
             trying.removeUnneeded(
@@ -216,7 +213,7 @@ record Shrinking(Trying trying) {
         trying.removeUnneeded(
                 steps.stream().filter(step -> step.asks() != null).toList(),
                 kept -> current.with(
-                        Lists.map(steps, step -> kept.contains(step) ? step : step.asking(null))));
+                        steps.stream().map(step -> kept.contains(step) ? step : step.asking(null)).toList()));
     }
 
     private void removeSteps() {
@@ -235,7 +232,7 @@ record Shrinking(Trying trying) {
     private void removeIdleClients() {
         Candidate current = smallest();
         List<String> all = clientNames();
-        List<String> busy = Lists.map(current.steps(), step -> step.client().name());
+        List<String> busy = current.steps().stream().map(step -> step.client().name()).toList();
         if (!Candidate.hasWorkloads(trying.setup()) && !busy.containsAll(all)) {
             trying.adoptIfFailing(current.with(frame -> keeping(frame, all, busy)));
         }
@@ -323,7 +320,7 @@ record Shrinking(Trying trying) {
             return;
         }
         List<NodeId> clients =
-                Lists.map(trying.setup().clients(), client -> client.settings().id());
+                trying.setup().clients().stream().map(client -> client.settings().id()).toList();
         Candidate current = smallest();
         List<Candidate> merged = new ArrayList<>();
         for (NodeId from : clients) {
@@ -374,7 +371,7 @@ record Shrinking(Trying trying) {
         Candidate current = smallest();
         if (!current.frame().text("network.latency").matches("\\d+ms|")) {
             trying.adoptFirstFailing(
-                    Lists.map(LATENCIES, latency -> current.with("network.latency", latency)));
+                    LATENCIES.stream().map(latency -> current.with("network.latency", latency)).toList());
         }
     }
 
@@ -447,11 +444,11 @@ record Shrinking(Trying trying) {
 
     /** Shorter round durations; for a duration that is not round, also the next longer one. */
     private static List<Long> gaps(long gapNanos) {
-        List<Long> plain = Lists.map(ROUND_MILLIS, millis -> millis * MILLI);
+        List<Long> plain = ROUND_MILLIS.stream().map(millis -> millis * MILLI).toList();
         List<Long> gaps = new ArrayList<>();
         plain.stream().filter(gap -> gap < gapNanos).forEach(gaps::add);
         if (!plain.contains(gapNanos)) {
-            Lists.first(plain, gap -> gap > gapNanos).ifPresent(gaps::add);
+            plain.stream().filter(gap -> gap > gapNanos).findFirst().ifPresent(gaps::add);
             if (gapNanos % MILLI != 0) {
                 gaps.add((gapNanos / MILLI + 1) * MILLI);
             }
@@ -460,8 +457,7 @@ record Shrinking(Trying trying) {
     }
 
     private List<String> clientNames() {
-        return Lists.map(
-                trying.setup().clients(), client -> client.settings().id().name());
+        return trying.setup().clients().stream().map(client -> client.settings().id().name()).toList();
     }
 
     private Candidate smallest() {

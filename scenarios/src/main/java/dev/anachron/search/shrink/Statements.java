@@ -1,7 +1,6 @@
 package dev.anachron.search.shrink;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Statement;
 import dev.anachron.scenario.Setup.ScriptStep;
 
@@ -58,7 +57,7 @@ record Statements(Trying trying) {
             if (statement instanceof Statement.Change
                     && needed.stream()
                             .noneMatch(other -> other.about().equals(statement.about()))) {
-                Lists.first(all, other -> other.about().equals(statement.about()))
+                all.stream().filter(other -> other.about().equals(statement.about())).findFirst()
                         .ifPresent(needed::add);
             }
             needed.add(statement);

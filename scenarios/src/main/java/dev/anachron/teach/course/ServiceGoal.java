@@ -1,6 +1,5 @@
 package dev.anachron.teach.course;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
@@ -33,7 +32,7 @@ final class ServiceGoal {
      */
     static Optional<Goal> missed(Run solution, Supplier<Run> start) {
         long firstFaultNanos =
-                Lists.min(solution.faults(), FaultReport::atNanos).orElse(SimTime.NEVER);
+                solution.faults().stream().mapToLong(FaultReport::atNanos).min().orElse(SimTime.NEVER);
         List<String> failures = failures(solution, firstFaultNanos);
         if (!failures.isEmpty()) {
             failures.removeAll(failures(start.get(), firstFaultNanos));

@@ -1,6 +1,5 @@
 package dev.anachron.teach.course;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
@@ -149,7 +148,7 @@ public record SiteMap(
     }
 
     private List<Lesson> lessons() {
-        return Lists.filter(syllabus.lessons(), lesson -> scenarios.contains(lesson.scenario()));
+        return syllabus.lessons().stream().filter(lesson -> scenarios.contains(lesson.scenario())).toList();
     }
 
     public static String lessonPage(String scenario) {

@@ -1,6 +1,5 @@
 package dev.anachron.teach.grade;
 
-import dev.anachron.base.Lists;
 import dev.anachron.load.course.Lab;
 import dev.anachron.search.shrink.Specimen;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ public record Grade(List<Mark> marks, Hint hint, boolean repeats) {
     /** No points, for code that cannot be run. */
     public static Grade unusable(Lab lab, String why) {
         return new Grade(
-                Lists.map(lab.tasks(), task -> new Mark(task, "The code cannot be run.")),
+                lab.tasks().stream().map(task -> new Mark(task, "The code cannot be run.")).toList(),
                 new Hint(why.lines().toList(), null),
                 true);
     }

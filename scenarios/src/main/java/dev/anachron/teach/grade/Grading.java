@@ -1,6 +1,5 @@
 package dev.anachron.teach.grade;
 
-import dev.anachron.base.Lists;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.InvalidScenarioException;
@@ -137,7 +136,7 @@ public final class Grading {
                 return new TaskFailure.Plain(e + " in " + line);
             }
         }
-        return Lists.first(whyUntested.values(), reasons -> !reasons.isEmpty())
+        return whyUntested.values().stream().filter(reasons -> !reasons.isEmpty()).findFirst()
                 .map(reasons -> new TaskFailure.Plain("The runs show nothing about your nodes: "
                         + String.join("; ", reasons) + "."))
                 .orElse(null);
@@ -150,7 +149,7 @@ public final class Grading {
     }
 
     private static List<Judged> runs(Loaded loaded, TraceStores stores) {
-        return Lists.map(loaded.scenario().variants(), variant -> run(loaded, variant, stores));
+        return loaded.scenario().variants().stream().map(variant -> run(loaded, variant, stores)).toList();
     }
 
     private static Judged run(Loaded loaded, Variant variant, TraceStores stores) {
@@ -184,7 +183,7 @@ public final class Grading {
     }
 
     private static List<String> hashes(List<Judged> runs) {
-        return Lists.map(runs, run -> run.run().trace().hash());
+        return runs.stream().map(run -> run.run().trace().hash()).toList();
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.anachron.check.convergence;
 
 import dev.anachron.base.Counts;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
@@ -100,7 +99,7 @@ public final class Convergence extends AbstractChecker {
     }
 
     private static @Nullable Operation firstDiffering(List<Operation> reads) {
-        return Lists.first(reads, read -> !read.value().equals(reads.getFirst().value()))
+        return reads.stream().filter(read -> !read.value().equals(reads.getFirst().value())).findFirst()
                 .orElse(null);
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.order.version.WriteOrder;
@@ -46,7 +45,7 @@ final class DistinctVersions {
                         written.value(),
                         madeOf == null
                                 ? null
-                                : Lists.map(madeOf, source -> sourceOf(written, source)));
+                                : madeOf.stream().map(source -> sourceOf(written, source)).toList());
         List<Version> earlier = uses.computeIfAbsent(written.version(), _ -> new ArrayList<>());
         Write first = order.find(written.version());
         Write write = earlier.isEmpty() && first != null

@@ -1,7 +1,6 @@
 package dev.anachron.check.invariant;
 
 import dev.anachron.base.Counts;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -37,7 +36,7 @@ public final class Guard {
             new StateMachineSafety());
 
     public static final List<Promise> PROMISES =
-            Lists.map(INVARIANTS, invariant -> invariant.promise);
+            INVARIANTS.stream().map(invariant -> invariant.promise).toList();
 
     private final List<Property> properties;
     private final LogStates states;
@@ -60,12 +59,12 @@ public final class Guard {
     /** A guard of those properties that are among these promises. */
     public Guard(Collection<? extends Subject> promises) {
         this(
-                Lists.filter(INVARIANTS, invariant -> promises.contains(invariant.promise)),
+                INVARIANTS.stream().filter(invariant -> promises.contains(invariant.promise)).toList(),
                 new LogStates(true));
     }
 
     Guard(List<Invariant> invariants, LogStates states) {
-        this.properties = Lists.map(invariants, Property::new);
+        this.properties = invariants.stream().map(Property::new).toList();
         this.states = states;
     }
 
@@ -104,10 +103,10 @@ public final class Guard {
     private Breach breach(Property property) {
         Verdict verdict = property.verdict();
         BrokenRule contradiction =
-                contradictions.of(Lists.flatMap(verdict.evidence(), piece -> piece.parties()));
+                contradictions.of(verdict.evidence().stream().flatMap(piece -> piece.parties().stream()).toList());
         // A gap in a log both contradicts the facts and breaks the property, so its verdict stays.
         boolean isSameFact = contradiction != null
-                && Lists.map(verdict.evidence(), Evidence::noted).equals(contradiction.facts());
+                && verdict.evidence().stream().map(Evidence::noted).toList().equals(contradiction.facts());
         if (contradiction == null || !(isSameFact || property.invariant.readsLogs())) {
             return new Breach(property.invariant.promise, verdict);
         }

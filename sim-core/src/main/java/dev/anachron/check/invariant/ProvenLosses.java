@@ -1,6 +1,5 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Dossier.Retained;
@@ -82,7 +81,7 @@ public final class ProvenLosses {
             return List.of();
         }
         Remains remains = part.answer(REMAINS);
-        return Lists.filter(BindingWrites.of(part), write -> !remains.has(write));
+        return BindingWrites.of(part).stream().filter(write -> !remains.has(write)).toList();
     }
 
     /** A read asks few copies, so it cannot overrule facts that show them all. */

@@ -2,7 +2,6 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
 import dev.anachron.history.History;
@@ -44,7 +43,7 @@ final class TransactionRemains implements Remains {
     /** The writes that a transaction's client was told of. */
     static List<Action> writes(Operation operation) {
         return operation.value() instanceof Value.Actions done
-                ? Lists.filter(done.actions(), action -> action.kind().writes())
+                ? done.actions().stream().filter(action -> action.kind().writes()).toList()
                 : List.of();
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.check.lattice;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.Version;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
@@ -84,7 +83,7 @@ public final class CheckerRunner {
 
     /** The verdicts of the checkers, in the same order. All of them are asked for. */
     public static Map<Promise, Verdict> judge(List<Checker> checkers, Dossier run) {
-        return withReasons(checkers, run, Lists.map(checkers, Checker::promise));
+        return withReasons(checkers, run, checkers.stream().map(Checker::promise).toList());
     }
 
     /**
@@ -139,8 +138,7 @@ public final class CheckerRunner {
     /** Linearizability is about answers alone, so a weaker model refutes it only if it is violated without versions, too. */
     private boolean answersViolate(List<Checker> checkers) {
         Dossier answers = Dossier.of(run.history()
-                .with(Lists.map(
-                        run.history().operations(), operation -> operation.with(Version.NONE))));
+                .with(run.history().operations().stream().map(operation -> operation.with(Version.NONE)).toList()));
         return checkers.stream()
                 .filter(checker ->
                         Lattice.implied(Promise.LINEARIZABLE).contains(checker.promise()))

@@ -1,6 +1,5 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.base.Lists;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
@@ -53,13 +52,12 @@ record Clash(Entries entries, int entry, long ownValue, long otherValue, int fro
     /** Leaves out the reads of one value if the others contradict each other without them. */
     private List<Integer> withoutReads(
             long content, List<Integer> chosen, Predicate<List<Operation>> contradict) {
-        List<Integer> fewer = Lists.filter(
-                chosen, i -> entries.writes(i) || i == entry || entries.content(i) != content);
+        List<Integer> fewer = chosen.stream().filter(i -> entries.writes(i) || i == entry || entries.content(i) != content).toList();
         return contradict.test(operationsAt(fewer)) ? fewer : chosen;
     }
 
     private List<Operation> operationsAt(List<Integer> chosen) {
-        return Lists.map(chosen, entries::operation);
+        return chosen.stream().map(entries::operation).toList();
     }
 
     /**
@@ -69,7 +67,7 @@ record Clash(Entries entries, int entry, long ownValue, long otherValue, int fro
     private List<Integer> keyEntries(List<Integer> concerned) {
         NavigableSet<Integer> few = new TreeSet<>(List.of(entry));
         for (long content : new long[] {ownValue, otherValue}) {
-            List<Integer> cluster = Lists.filter(concerned, i -> entries.content(i) == content);
+            List<Integer> cluster = concerned.stream().filter(i -> entries.content(i) == content).toList();
             cluster.stream().filter(entries::writes).forEach(few::add);
             returnedInTime(cluster)
                     .min(Comparator.comparingLong(entries::answered))

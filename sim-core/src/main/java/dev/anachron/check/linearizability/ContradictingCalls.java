@@ -2,7 +2,6 @@ package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Command.CompareAndSet;
 import dev.anachron.base.Command.Write;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.linearizability.JustInTimeSearch.Answer;
 import dev.anachron.check.linearizability.JustInTimeSearch.Found;
@@ -53,7 +52,7 @@ final class ContradictingCalls {
     private ContradictingCalls(Effects effects, List<Call> calls, long budget) {
         this.effects = effects;
         this.calls = calls;
-        this.relaxed = Lists.map(calls, Call::relaxed);
+        this.relaxed = calls.stream().map(Call::relaxed).toList();
         this.effectOf = calls.stream().mapToInt(effects::effect).toArray();
         this.relaxedEffectOf = relaxed.stream().mapToInt(effects::effect).toArray();
         this.budget = budget;
@@ -73,7 +72,7 @@ final class ContradictingCalls {
      */
     static List<Call> within(EncodedCalls encoded, Found found) {
         List<Call> calls = encoded.calls();
-        long endNanos = Lists.first(calls, call -> call.operation() == found.stuck())
+        long endNanos = calls.stream().filter(call -> call.operation() == found.stuck()).findFirst()
                 .orElseThrow()
                 .returnedNanos();
         List<Call> prefix = Call.binding(calls.stream()

@@ -1,7 +1,6 @@
 package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Counts;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Checker;
@@ -196,7 +195,7 @@ public final class Linearizable extends AbstractChecker {
 
     /** The operations with their times in the history. */
     private static List<Operation> withRealTimes(History history, List<Operation> operations) {
-        return Lists.map(operations, operation -> history.operation(operation.id()));
+        return operations.stream().map(operation -> history.operation(operation.id())).toList();
     }
 
     /**
@@ -236,7 +235,7 @@ public final class Linearizable extends AbstractChecker {
     private static Wording wording(
             List<Operation> timed, EncodedCalls encoded, Found found, OperationWords words) {
         Wording simple = Wordings.simple(
-                Lists.filter(timed, operation -> operation.id() == found.stuck()), timed, words);
+                timed.stream().filter(operation -> operation.id() == found.stuck()).toList(), timed, words);
         return simple != null
                 ? simple
                 : Wordings.of(minimalProof(encoded, found, timed), timed, words);
@@ -254,7 +253,7 @@ public final class Linearizable extends AbstractChecker {
             EncodedCalls encoded, Found found, List<Operation> timed) {
         BitSet core = new BitSet();
         ContradictingCalls.within(encoded, found).forEach(call -> core.set(call.operation()));
-        return Lists.filter(timed, operation -> core.get(operation.id()));
+        return timed.stream().filter(operation -> core.get(operation.id())).toList();
     }
 
     private static Verdict undecided(String key, Found found) {

@@ -1,7 +1,6 @@
 package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
@@ -38,7 +37,7 @@ final class LogOrder {
     private long tries;
 
     private LogOrder(List<Call> calls, Budget budget) {
-        this.calls = Lists.sorted(calls, Comparator.comparingLong(Call::invokedNanos));
+        this.calls = calls.stream().sorted(Comparator.comparingLong(Call::invokedNanos)).toList();
         this.kind = Call.kind(calls);
         this.tries = budget.configurations();
     }

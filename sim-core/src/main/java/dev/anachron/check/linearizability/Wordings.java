@@ -4,7 +4,6 @@ import static dev.anachron.check.Operations.writtenOrRead;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.words.UnwrittenValue;
@@ -17,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -277,7 +277,7 @@ final class Wordings {
     private static Wording general(
             List<Operation> core, List<Operation> all, OperationWords words) {
         List<Operation> named = new ArrayList<>(core);
-        long beginNanos = Lists.min(core, Operation::invokedNanos).orElse(0);
+        long beginNanos = core.stream().mapToLong(Operation::invokedNanos).min().orElse(0);
         for (Operation operation : core) {
             Operation source = operation.isRead() ? writerOf(operation, all) : null;
             // a contradiction that holds for every initial value must not begin earlier: everything
@@ -289,7 +289,7 @@ final class Wordings {
         }
         List<Operation> ordered = Wording.inOrder(named.stream());
         return new Wording(
-                Lists.join("; ", ordered, request -> brief(request, words))
+                ordered.stream().map(request -> brief(request, words)).collect(Collectors.joining("; "))
                         + ": no order of everything on "
                         + core.getFirst().command().key()
                         + " lets each of these take effect between its call and its return.",

@@ -3,7 +3,6 @@ package dev.anachron.check.lost;
 import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
 import dev.anachron.base.Counts;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
@@ -69,7 +68,7 @@ final class FinalValues {
         Operation read = last.read();
         if (last.isCounter() && last.overwrites().isEmpty()) {
             return LostSums.judge(
-                    run.history().with(Lists.concat(last.changes(), List.of(read))),
+                    run.history().with(Stream.concat(last.changes().stream(), Stream.of(read)).toList()),
                     Collections.singleton(read.invokedNanos()));
         }
         String name = "the final read" + (read.servedBy() == null ? "" : " at " + read.servedBy());

@@ -1,7 +1,6 @@
 package dev.anachron.check.lost;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
@@ -77,8 +76,8 @@ public final class LastRead {
     }
 
     private static List<Operation> latest(List<Operation> all, ToLongFunction<Operation> nanos) {
-        long last = Lists.max(all, nanos).orElse(0);
-        return Lists.filter(all, operation -> nanos.applyAsLong(operation) == last);
+        long last = all.stream().mapToLong(nanos).max().orElse(0);
+        return all.stream().filter(operation -> nanos.applyAsLong(operation) == last).toList();
     }
 
     private void index(Operation change) {
@@ -143,7 +142,7 @@ public final class LastRead {
                         read,
                         kind,
                         changes,
-                        Lists.filter(overwrites, overwrite -> !read.precedes(overwrite)),
+                        overwrites.stream().filter(overwrite -> !read.precedes(overwrite)).toList(),
                         sparesUnseen));
     }
 
@@ -265,7 +264,7 @@ public final class LastRead {
 
     /** Of a counter's siblings the greatest counts, since the store goes on from that one. */
     static long sum(Operation read) {
-        return Lists.max(Value.siblings(read.value()), Operations::number).orElse(0);
+        return Value.siblings(read.value()).stream().mapToLong(Operations::number).max().orElse(0);
     }
 
     /** Each counter counts by its worst read, so that the order of the replicas does not matter; {@code NaN} if none was read. */

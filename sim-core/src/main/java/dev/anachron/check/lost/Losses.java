@@ -1,7 +1,6 @@
 package dev.anachron.check.lost;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
@@ -68,7 +67,7 @@ public final class Losses {
             return List.of();
         }
         if (run.parts().size() > 1 && !IsolationChecker.judges(run.history())) {
-            return Lists.flatMap(run.parts(), part -> part.answer(QUESTION));
+            return run.parts().stream().flatMap(part -> part.answer(QUESTION).stream()).toList();
         }
         List<LostWrite> all = new ArrayList<>(ProvenLosses.of(run));
         BitSet proven = new BitSet();
@@ -113,7 +112,7 @@ public final class Losses {
 
     /** The additions whose items no other change concerns, so that each item is missing if its addition is lost. */
     private static Stream<Operation> soleAdditions(History object) {
-        List<Operation> changes = Lists.filter(object.operations(), Operation::mayChange);
+        List<Operation> changes = object.operations().stream().filter(Operation::mayChange).toList();
         Map<@Nullable Value, Integer> counts = new LinkedHashMap<>();
         changes.forEach(change -> counts.merge(Operations.item(change.command()), 1, Integer::sum));
         Optional<Operation> overwrite = changes.stream()

@@ -1,6 +1,5 @@
 package dev.anachron.check.measure;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
@@ -26,7 +25,7 @@ public final class Delta extends AbstractMeasure {
 
     @Override
     public double measure(Dossier run) {
-        long most = Lists.max(Atomicity.of(run), Atomicity::deltaNanos).orElse(-1);
+        long most = Atomicity.of(run).stream().mapToLong(Atomicity::deltaNanos).max().orElse(-1);
         if (most < 0) {
             return Double.NaN;
         }

@@ -1,7 +1,6 @@
 package dev.anachron.check.observed;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -125,7 +124,7 @@ public final class ObservedLosses {
         }
         Operation first = reads.get(from).read();
         boolean isMarkedFinal = run.history().isFinal(first);
-        List<Operation> last = Lists.map(reads.subList(from, reads.size()), ObservedRead::read);
+        List<Operation> last = reads.subList(from, reads.size()).stream().map(ObservedRead::read).toList();
         if (!isMarkedFinal
                 && !last.stream()
                         .allMatch(read -> SettlingTimes.of(run)

@@ -1,7 +1,6 @@
 package dev.anachron.check.observed;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Effect;
@@ -39,9 +38,7 @@ public final class UnprovenLosses {
 
     /** Whether reads show that nothing is lost. */
     public boolean areRuledOut() {
-        List<ObservedObject> changed = Lists.filter(
-                ObservedObject.of(run),
-                object -> object.acknowledged().findAny().isPresent());
+        List<ObservedObject> changed = ObservedObject.of(run).stream().filter(object -> object.acknowledged().findAny().isPresent()).toList();
         return run.clientsOnly()
                 ? changed.stream()
                         .anyMatch(object -> !(object.type() instanceof ObservedRegister)

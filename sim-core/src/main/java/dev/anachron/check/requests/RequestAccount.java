@@ -3,7 +3,6 @@ package dev.anachron.check.requests;
 import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
@@ -80,7 +79,7 @@ public record RequestAccount(
 
     /** Makes an account for each kind of operation that has a latency. */
     public static List<RequestAccount> of(Dossier run) {
-        return Lists.filter(of(run, ""), account -> account.sent.count() > 0);
+        return of(run, "").stream().filter(account -> account.sent.count() > 0).toList();
     }
 
     /** Makes an account for each kind that a client, group or region offered; the empty name means all. */
@@ -100,7 +99,7 @@ public record RequestAccount(
 
     /** Gives the account of the reads, which is empty if there were none. */
     public static Optional<RequestAccount> ofReads(Dossier run) {
-        return Lists.first(of(run), account -> account.kind == OperationKind.READ);
+        return of(run).stream().filter(account -> account.kind == OperationKind.READ).findFirst();
     }
 
     private static boolean hasOnlyReadsAndWrites(Dossier run) {
@@ -159,7 +158,7 @@ public record RequestAccount(
         abandoned.addAll(overdue);
         int pending = unended.size() - overdue.size();
         Quantiles sent =
-                ended.plus(Lists.map(overdue, operation -> RequestWaits.sample(operation, run)));
+                ended.plus(overdue.stream().map(operation -> RequestWaits.sample(operation, run)).toList());
 
         return new RequestAccount(
                 kind,
@@ -221,12 +220,12 @@ public record RequestAccount(
 
     /** Lists the requests that got not even a refusal. */
     public List<Operation> unanswered() {
-        return Lists.concat(timedOut, abandoned);
+        return Stream.concat(timedOut.stream(), abandoned.stream()).toList();
     }
 
     /** Lists the requests that were overdue when the run ended, and might have been answered later. */
     public List<Operation> unfinished() {
-        return Lists.filter(abandoned, operation -> operation.returnedNanos() == SimTime.NEVER);
+        return abandoned.stream().filter(operation -> operation.returnedNanos() == SimTime.NEVER).toList();
     }
 
     /** The words for what happened to the requests that did not succeed. */

@@ -2,7 +2,6 @@ package dev.anachron.check.staleness;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
@@ -20,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Finds the commits of one object that a read missed, if the logs of the nodes have diverged.
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 final class DivergedLogs extends ObjectCommits {
     /** The versions with which clients were told that their writes were done. */
     private static final Dossier.Question<Set<Version>> ACKNOWLEDGED =
-            part -> new LinkedHashSet<>(Lists.map(BindingWrites.of(part), Operation::version));
+            part -> BindingWrites.of(part).stream().map(Operation::version).collect(Collectors.toCollection(LinkedHashSet::new));
 
     private final NavigableSet<Long> restartsNanos = new TreeSet<>();
     private final List<Epoch> epochs = new ArrayList<>();
@@ -114,7 +114,7 @@ final class DivergedLogs extends ObjectCommits {
                 number,
                 new Entries(ofEpoch),
                 new Entries(
-                        Lists.filter(ofEpoch, commit -> acknowledged.contains(commit.entry()))))));
+                        ofEpoch.stream().filter(commit -> acknowledged.contains(commit.entry())).toList()))));
     }
 
     /** Lists the missed changes by version. */
@@ -140,7 +140,7 @@ final class DivergedLogs extends ObjectCommits {
         }
         Missed all = Missed.together(parts);
         return new Missed(
-                () -> Lists.sorted(all.commits().get(), Comparator.comparing(Commit::entry)),
+                () -> all.commits().get().stream().sorted(Comparator.comparing(Commit::entry)).toList(),
                 all.sinceNanos(),
                 all.count());
     }

@@ -1,6 +1,5 @@
 package dev.anachron.check.staleness;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 
 import java.util.List;
@@ -45,6 +44,6 @@ record Missed(Supplier<List<Commit>> commits, long sinceNanos, int count) {
             count += part.count;
         }
         return new Missed(
-                () -> Lists.flatMap(parts, part -> part.commits.get()), sinceNanos, count);
+                () -> parts.stream().flatMap(part -> part.commits.get().stream()).toList(), sinceNanos, count);
     }
 }

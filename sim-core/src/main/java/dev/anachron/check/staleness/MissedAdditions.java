@@ -3,7 +3,6 @@ package dev.anachron.check.staleness;
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.BinarySearch;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.Operations;
 import dev.anachron.history.Operation;
@@ -45,7 +44,7 @@ final class MissedAdditions {
         Sums(Stream<Execution> some, ToLongFunction<Execution> moment) {
             this.moment = moment;
             additions = some.sorted(Comparator.comparingLong(moment)).toList();
-            commits = Lists.map(additions, Execution::commit);
+            commits = additions.stream().map(Execution::commit).toList();
             sums = new long[additions.size() + 1];
             for (int i = 0; i < additions.size(); i++) {
                 sums[i + 1] = sums[i] + delta(additions.get(i));
@@ -76,11 +75,11 @@ final class MissedAdditions {
 
         Direction(int sign, List<Execution> all) {
             this.sign = sign;
-            List<Execution> withSign = Lists.filter(all, execution -> sign * delta(execution) > 0);
+            List<Execution> withSign = all.stream().filter(execution -> sign * delta(execution) > 0).toList();
             committed = new Sums(
                     withSign.stream().filter(Execution::isCommitted), Execution::committedNanos);
             begun = new Sums(withSign.stream(), Execution::beganNanos);
-            largest = Lists.max(withSign, execution -> sign * delta(execution)).orElse(1);
+            largest = withSign.stream().mapToLong(execution -> sign * delta(execution)).max().orElse(1);
         }
 
         /** The sum of the additions that a read may show. */
@@ -110,7 +109,7 @@ final class MissedAdditions {
     }
 
     MissedAdditions(List<Execution> changes) {
-        List<Execution> all = Lists.filter(changes, execution -> delta(execution) != 0);
+        List<Execution> all = changes.stream().filter(execution -> delta(execution) != 0).toList();
         increments = new Direction(1, all);
         decrements = new Direction(-1, all);
         committed =
@@ -164,6 +163,6 @@ final class MissedAdditions {
     }
 
     private static void addEachWith(long delta, SortedSet<Long> sums) {
-        sums.addAll(Lists.map(sums, sum -> sum + delta));
+        sums.addAll(sums.stream().map(sum -> sum + delta).toList());
     }
 }

@@ -1,7 +1,6 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.base.Action;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.history.History;
@@ -161,7 +160,7 @@ final class Attempts {
                 .filter(candidate -> candidate.attempt.operation().ok() || candidate.write.seen)
                 .map(Candidate::write)
                 .toList();
-        List<Write> previous = Lists.filter(writes, write -> write.version == computed.version - 1);
+        List<Write> previous = writes.stream().filter(write -> write.version == computed.version - 1).toList();
         Value initialValue = initialValues.get(key);
         boolean initially = value.equals(initialValue)
                 || (Value.NIL.equals(initialValue) && value.equals(Value.of(0)));

@@ -1,6 +1,5 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
@@ -18,8 +17,7 @@ import java.util.function.IntFunction;
 /** The checker for one isolation level. It lets {@link IsolationJudge} judge all levels of a run once, and returns its own level's verdict. */
 public final class IsolationChecker implements Checker {
     /** The usual levels, from the strongest to the weakest. */
-    public static final List<Checker> ALL = Lists.map(
-            Isolation.USUAL.levels(), level -> (Checker) new IsolationChecker(level.promise()));
+    public static final List<Checker> ALL = Isolation.USUAL.levels().stream().map(level -> (Checker) new IsolationChecker(level.promise())).toList();
 
     private static final Verdict NONE =
             Verdict.unknown("This is a promise about transactions, and there were none.");
@@ -73,8 +71,7 @@ public final class IsolationChecker implements Checker {
 
     /** Gives the evidence of a verdict the ids and times of the run's operations, in place of the judge's numbers of transactions. */
     static Verdict placed(Verdict verdict, IntFunction<Operation> operations) {
-        List<Evidence> evidence = Lists.map(
-                verdict.evidence(), piece -> placed(piece, operations.apply(piece.operation())));
+        List<Evidence> evidence = verdict.evidence().stream().map(piece -> placed(piece, operations.apply(piece.operation()))).toList();
         return new Verdict(verdict.status(), verdict.reason(), evidence, verdict.tested());
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.engine.faults;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
@@ -83,7 +82,7 @@ final class TargetWords {
             case "followers", "backups" -> followers(nodes);
             case Targets.FOLLOWER -> follower(nodes);
             case "all" -> nodes;
-            case "clients" -> Lists.filter(processes.parties(), p -> !nodes.contains(p));
+            case "clients" -> processes.parties().stream().filter(p -> !nodes.contains(p)).toList();
             case "one" -> shuffled(among).subList(0, 1);
             case "minority" -> shuffled(among).subList(0, minority);
             case "majority" -> shuffled(among).subList(minority, nodes.size());
@@ -114,16 +113,13 @@ final class TargetWords {
     }
 
     private List<NodeId> followers(List<NodeId> nodes) {
-        return Lists.filter(
-                nodes,
-                node -> processes.get(node).life.isUp()
-                        && !processes.get(node).handlers.state().leads());
+        return nodes.stream().filter(node -> processes.get(node).life.isUp()
+                        && !processes.get(node).handlers.state().leads()).toList();
     }
 
     /** The first follower, so that faults of one moment agree. While no node leads, it skips the first node, which usually becomes leader. */
     private List<NodeId> follower(List<NodeId> nodes) {
-        List<NodeId> all = Lists.filter(
-                followers(nodes), node -> !cluster.shards().routers().contains(node));
+        List<NodeId> all = followers(nodes).stream().filter(node -> !cluster.shards().routers().contains(node)).toList();
         return all.stream()
                 .skip(all.size() > 1 && leader(nodes).isEmpty() ? 1 : 0)
                 .limit(1)

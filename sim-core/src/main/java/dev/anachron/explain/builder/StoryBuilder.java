@@ -1,6 +1,5 @@
 package dev.anachron.explain.builder;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.explain.Claim;
@@ -94,7 +93,7 @@ public final class StoryBuilder {
 
     /** The nodes that the story is about. A story about transactions covers all shards. */
     public List<NodeId> nodes() {
-        return Lists.flatMap(trace().shards().all(), shard -> shard.nodes());
+        return trace().shards().all().stream().flatMap(shard -> shard.nodes().stream()).toList();
     }
 
     /** The operations that changed an object and succeeded, in the order of the history. */

@@ -1,7 +1,6 @@
 package dev.anachron.explain.consensus;
 
 import dev.anachron.base.Described;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.ConsensusClaim;
@@ -113,8 +112,8 @@ public final class BallotSteps {
 
     /** The first decision for a value, or else its last acceptance. */
     private Optional<Noted> outcome(Described value) {
-        List<Noted> ofValue = Lists.filter(events, noted -> value(noted).equals(value));
-        return Lists.first(ofValue, noted -> noted.fact() instanceof Fact.Chosen)
+        List<Noted> ofValue = events.stream().filter(noted -> value(noted).equals(value)).toList();
+        return ofValue.stream().filter(noted -> noted.fact() instanceof Fact.Chosen).findFirst()
                 .or(() -> ofValue.stream().reduce((_, later) -> later));
     }
 

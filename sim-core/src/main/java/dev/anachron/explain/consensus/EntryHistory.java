@@ -1,6 +1,5 @@
 package dev.anachron.explain.consensus;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.invariant.Roles;
@@ -65,7 +64,7 @@ final class EntryHistory implements ClusterTimeline.Observer {
     /** The first leader without the entry in an epoch after its commit. */
     Optional<Noted> successor() {
         long epoch = commit == null ? entry.entry().epoch() : commit.epoch();
-        return Lists.first(electedWithout, noted -> NodeFacts.epoch(noted) > epoch);
+        return electedWithout.stream().filter(noted -> NodeFacts.epoch(noted) > epoch).findFirst();
     }
 
     @Override
@@ -142,6 +141,6 @@ final class EntryHistory implements ClusterTimeline.Observer {
     }
 
     List<NodeId> holders() {
-        return Lists.filter(holders.keySet(), node -> !startedWithout.contains(node));
+        return holders.keySet().stream().filter(node -> !startedWithout.contains(node)).toList();
     }
 }

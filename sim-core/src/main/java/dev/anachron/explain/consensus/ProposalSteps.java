@@ -1,7 +1,6 @@
 package dev.anachron.explain.consensus;
 
 import dev.anachron.base.DescriptionSearch;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.Claim;
@@ -44,11 +43,11 @@ public record ProposalSteps(NodeFacts facts) {
                 .filter(sent -> (sent.id() == id || sent.cause() == accepted.cause())
                         && new Contents(sent.message()).has(entry))
                 .toList();
-        Optional<Sent> sentByAcceptor = Lists.first(withValue, sent -> sent.id() != id);
+        Optional<Sent> sentByAcceptor = withValue.stream().filter(sent -> sent.id() != id).findFirst();
         // A promise may have the value, too, but only a proposal goes to several nodes.
         return sentByAcceptor
                 .filter(sent -> proposingRole(sent, accepted).isPresent())
-                .or(() -> Lists.first(withValue, this::isBroadcast))
+                .or(() -> withValue.stream().filter(this::isBroadcast).findFirst())
                 .map(sent -> new Proposal(
                         sent,
                         proposingRole(sent, accepted)
@@ -94,8 +93,7 @@ public record ProposalSteps(NodeFacts facts) {
                 steps.add(proposed(proposal, accepted, round(replies(proposal), accepted)));
             });
         }
-        List<Noted> proposerRoles = Lists.filter(
-                roles, role -> proposers.size() == 2 && proposers.contains(role.node()));
+        List<Noted> proposerRoles = roles.stream().filter(role -> proposers.size() == 2 && proposers.contains(role.node())).toList();
         proposerRoles.stream()
                 .map(role -> sameBallot(proposerRoles.get(0), role))
                 .filter(same -> proposers.get(0).equals(proposers.get(1))
@@ -121,7 +119,7 @@ public record ProposalSteps(NodeFacts facts) {
      */
     List<Claim> ofHigherBallot(List<Noted> kept, Noted rival) {
         List<Noted> lower =
-                Lists.filter(kept, noted -> BallotSteps.ballot(noted) < BallotSteps.ballot(rival));
+                kept.stream().filter(noted -> BallotSteps.ballot(noted) < BallotSteps.ballot(rival)).toList();
         return proposal(rival)
                 .map(proposal -> ofHigherBallot(lower, rival, proposal))
                 .orElse(List.of());
@@ -148,7 +146,7 @@ public record ProposalSteps(NodeFacts facts) {
             steps.addAll(ofPromises(promises, kept, ballot));
         }
         if (steps.isEmpty()) {
-            Lists.first(kept, noted -> noted.node().equals(proposal.sent().from()))
+            kept.stream().filter(noted -> noted.node().equals(proposal.sent().from())).findFirst()
                     .flatMap(accepted -> accepted.cause() > rival.cause()
                             ? Optional.of(brokePromise(
                                     accepted, ballot, proposal.sent().atNanos()))
@@ -163,9 +161,8 @@ public record ProposalSteps(NodeFacts facts) {
     private List<Claim> ofPromises(List<Replies.Reply> promises, List<Noted> kept, long ballot) {
         List<Claim> steps = new ArrayList<>();
         for (Replies.Reply reply : promises) {
-            List<Noted> ofSender = Lists.filter(kept, noted -> noted.node().equals(reply.from()));
-            Noted accepted = Lists.last(
-                            ofSender, noted -> noted.cause() < reply.sent().cause())
+            List<Noted> ofSender = kept.stream().filter(noted -> noted.node().equals(reply.from())).toList();
+            Noted accepted = ofSender.stream().filter(noted -> noted.cause() < reply.sent().cause()).reduce((_, later) -> later)
                     .orElse(null);
             Delivered message = reply.message();
             if (accepted != null && new Contents(message.message()).has(Contents.entry(accepted))) {

@@ -1,6 +1,5 @@
 package dev.anachron.explain.consensus;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
@@ -35,7 +34,7 @@ final class ReceivedVotes {
         trace.events().stream()
                 .takeWhile(event -> event.atNanos() <= election.atNanos())
                 .forEach(this::take);
-        return Lists.filter(castVotes, vote -> heardVoters.contains(vote.node()));
+        return castVotes.stream().filter(vote -> heardVoters.contains(vote.node())).toList();
     }
 
     private void take(TraceEvent event) {

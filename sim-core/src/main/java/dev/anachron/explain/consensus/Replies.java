@@ -2,7 +2,6 @@ package dev.anachron.explain.consensus;
 
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.Fingerprint;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.explain.ConsensusClaim.Miscounted;
@@ -143,7 +142,7 @@ final class Replies {
                 .filter(reply ->
                         DescriptionSearch.saysNumber(reply.message().message(), era, epoch))
                 .toList();
-        return Lists.filter(named, reply -> reply.type().equals(named.getLast().type()));
+        return named.stream().filter(reply -> reply.type().equals(named.getLast().type())).toList();
     }
 
     /** Why a reply of a round must not count for a decision; empty if it may. */

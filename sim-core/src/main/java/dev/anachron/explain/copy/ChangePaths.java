@@ -1,7 +1,6 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -71,7 +70,7 @@ final class ChangePaths {
 
     /** When the first node had the change; {@code otherwiseNanos} if none did. */
     long madeNanos(long otherwiseNanos) {
-        return Lists.min(copies.gains.values(), Noted::atNanos).orElse(otherwiseNanos);
+        return copies.gains.values().stream().mapToLong(Noted::atNanos).min().orElse(otherwiseNanos);
     }
 
     /** Tells who led when the change was made, who made it, and when its client was told. */
@@ -86,7 +85,7 @@ final class ChangePaths {
         if (leaders.stream().map(Noted::node).distinct().count() > 1) {
             FactStory.tellRivals(leaders, story);
         } else {
-            Lists.last(leaders, noted -> made == null || noted.atNanos() <= made.atNanos())
+            leaders.stream().filter(noted -> made == null || noted.atNanos() <= made.atNanos()).reduce((_, later) -> later)
                     .ifPresent(story::state);
         }
         if (made != null) {
@@ -132,7 +131,7 @@ final class ChangePaths {
                 change, story.part, Math.min(atNanos, story.trace().events().endNanos()));
         List<NodeId> holders = copiesThen.holders();
         List<NodeId> lacking =
-                Lists.filter(story.part.shard().nodes(), node -> !holders.contains(node));
+                story.part.shard().nodes().stream().filter(node -> !holders.contains(node)).toList();
         if (copiesThen.presence() instanceof VersionPresence versions) {
             return new Absence(lacking, tellVersions(copiesThen, versions, atNanos, cause));
         }

@@ -1,7 +1,6 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.check.WrongAnswers;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
@@ -28,7 +27,7 @@ public final class EmptyReadStory {
             return ReadStory.of(WrongAnswers.of(read, List.of(read), story.part), story);
         }
         List<Operation> writes = StoryBuilder.last(
-                Lists.filter(changes, change -> change.command() instanceof Command.Write), 2);
+                changes.stream().filter(change -> change.command() instanceof Command.Write).toList(), 2);
         Operation last = writes.getLast();
         story.add(
                 last.invokedNanos() < writes.getFirst().invokedNanos()

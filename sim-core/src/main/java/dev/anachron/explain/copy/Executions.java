@@ -1,7 +1,6 @@
 package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.explain.evidence.Contents;
@@ -78,7 +77,7 @@ final class Executions {
 
     /** The requests with several executions, in the order in which they began. */
     List<Attempts> repeated() {
-        return Lists.filter(bySerial.values(), attempts -> attempts.executions.size() > 1);
+        return bySerial.values().stream().filter(attempts -> attempts.executions.size() > 1).toList();
     }
 
     private void take(TraceEvent event) {

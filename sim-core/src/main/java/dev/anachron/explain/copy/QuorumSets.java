@@ -2,7 +2,6 @@ package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.DescriptionSearch;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -40,7 +39,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
 
     /** The steps that show why a read was fresh: its quorum overlapped that of the write. Prefers the first read since the last fault began. */
     public static List<Claim> overlap(Dossier run) {
-        long faultNanos = Lists.max(run.timeline().faults(), Span::fromNanos).orElse(0);
+        long faultNanos = run.timeline().faults().stream().mapToLong(Span::fromNanos).max().orElse(0);
         Operation read = run.history()
                 .reads()
                 .filter(operation -> run.history().circumstances().leaderless()
@@ -73,8 +72,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
     public static List<NodeId> of(Operation operation, Dossier run) {
         StoryBuilder story = new StoryBuilder(run.part(operation));
         if (operation.isRead()) {
-            return Lists.map(
-                    Exchange.of(operation, story.trace()).heard(), Fact.Served.Heard::replica);
+            return Exchange.of(operation, story.trace()).heard().stream().map(Fact.Served.Heard::replica).toList();
         }
         Change change = Change.of(operation);
         Noted made = new VersionPresence(change, story.part).made();
@@ -131,7 +129,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
                 write,
                 made.node(),
                 List.copyOf(replicas),
-                Lists.filter(hinted, replicas::contains),
+                hinted.stream().filter(replicas::contains).toList(),
                 otherVersions(copies, acknowledged.atNanos(), replicas)));
         return true;
     }

@@ -2,7 +2,6 @@ package dev.anachron.explain.copy;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.DescriptionSearch;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -215,7 +214,7 @@ public final class ReadStory {
                 absence.nodes().stream().allMatch(copies::got) && !copies.losses.isEmpty()
                         ? story.part.shard().nodes()
                         : absence.nodes();
-        List<NodeId> unreached = Lists.filter(concerned, node -> !copies.gains.containsKey(node));
+        List<NodeId> unreached = concerned.stream().filter(node -> !copies.gains.containsKey(node)).toList();
         boolean unrepaired = before != null && tellUnrepaired(before, change, copies, unreached);
         // After a missing read repair, hints matter only if one counted for the write's quorum.
         if (!unrepaired
@@ -337,7 +336,7 @@ public final class ReadStory {
         Operation write = change.operation();
         long knownNanos = Math.min(
                 write == null ? SimTime.NEVER : write.returnedNanos(), answer.invokedNanos());
-        List<NodeId> asked = Lists.map(exchange.heard(), Fact.Served.Heard::replica);
+        List<NodeId> asked = exchange.heard().stream().map(Fact.Served.Heard::replica).toList();
         List<NodeId> lacking = asked.isEmpty() ? List.of(server) : asked;
 
         LossCause cause = paths.tellLosses(

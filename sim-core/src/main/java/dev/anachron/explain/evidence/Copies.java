@@ -1,6 +1,5 @@
 package dev.anachron.explain.evidence;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
@@ -157,7 +156,7 @@ public final class Copies implements ClusterTimeline.Observer {
 
     /** The holders that have the change itself, not only a write that overwrote it. */
     public List<NodeId> keepers() {
-        return Lists.filter(holders, node -> isKeeper(Objects.requireNonNull(states.get(node))));
+        return holders.stream().filter(node -> isKeeper(Objects.requireNonNull(states.get(node)))).toList();
     }
 
     private boolean isKeeper(ReplicaState holder) {

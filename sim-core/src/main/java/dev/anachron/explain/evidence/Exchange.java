@@ -1,6 +1,5 @@
 package dev.anachron.explain.evidence;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.VersionVector;
 import dev.anachron.history.Operation;
@@ -67,10 +66,10 @@ public record Exchange(
                 ? accounts.getFirst().atNanos()
                 : answeredNanos(operation, completed, trace);
         Noted served =
-                Lists.last(accounts, account -> account.atNanos() <= sentNanos).orElse(null);
+                accounts.stream().filter(account -> account.atNanos() <= sentNanos).reduce((_, later) -> later).orElse(null);
         long answeredNanos = served == null ? sentNanos : served.atNanos();
         Sent asked =
-                Lists.last(requests, sent -> sent.atNanos() <= answeredNanos).orElse(null);
+                requests.stream().filter(sent -> sent.atNanos() <= answeredNanos).reduce((_, later) -> later).orElse(null);
         return new Exchange(asked, served, answeredNanos, completed);
     }
 

@@ -1,7 +1,6 @@
 package dev.anachron.explain.outage;
 
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.RollCall;
 import dev.anachron.explain.RollCall.Peer;
@@ -98,7 +97,7 @@ record NodeWaits(StoryBuilder story) {
     /** The refusal in a round that got too few answers, unless there were several. */
     private static Optional<Peer> onlyRefusal(RollCall call) {
         List<Peer> refusals =
-                Lists.filter(call.peers(), peer -> peer.fate() == ReplyStatus.REFUSED);
+                call.peers().stream().filter(peer -> peer.fate() == ReplyStatus.REFUSED).toList();
         return call.tooFew() && refusals.size() == 1
                 ? Optional.of(refusals.getFirst())
                 : Optional.empty();
@@ -166,7 +165,7 @@ record NodeWaits(StoryBuilder story) {
             // The messages may have been replies, which need no answer.
             peers = List.of();
         }
-        long obstacles = Lists.count(peers, Peer::isObstacle);
+        long obstacles = peers.stream().filter(Peer::isObstacle).count();
         long possibleAnswers = earlier.size()
                 + peers.size()
                 - obstacles
@@ -187,7 +186,7 @@ record NodeWaits(StoryBuilder story) {
                 time.toNanos(),
                 reason.node(),
                 reason.why(),
-                Lists.concat(peers, earlier),
+                Stream.concat(peers.stream(), earlier.stream()).toList(),
                 tooFew));
     }
 

@@ -1,7 +1,6 @@
 package dev.anachron.explain.outage;
 
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.RollCall;
 import dev.anachron.explain.RollCall.Peer;
@@ -324,7 +323,7 @@ final class RollCalls {
         List<Peer> peers = new RollCalls(story, leader, time, sent -> unasked.remove(sent.to()))
                 .peers(_ -> false);
         return new RollCall(
-                Lists.min(peers, peer -> peer.message().atNanos()).orElse(time.fromNanos()),
+                peers.stream().mapToLong(peer -> peer.message().atNanos()).min().orElse(time.fromNanos()),
                 time.toNanos(),
                 leader,
                 "",

@@ -1,6 +1,5 @@
 package dev.anachron.explain.story;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.OralMessage;
 import dev.anachron.explain.Claim;
@@ -98,7 +97,7 @@ final class GeneralsStory {
         }
         Set<NodeId> toldTraitors = new TreeSet<>();
         for (Delivered heard : delivered) {
-            List<NodeId> path = Lists.concat(path(heard.message()), List.of(heard.to()));
+            List<NodeId> path = Stream.concat(path(heard.message()).stream(), Stream.of(heard.to())).toList();
             long doneNanos = decidedNanos.getOrDefault(heard.to(), untilNanos);
             if (path.size() <= maxPathLength && heard.atNanos() < Math.min(untilNanos, doneNanos)) {
                 GeneralsClaim.Passed passed = passed(heard.atNanos(), path, heard);
@@ -111,7 +110,7 @@ final class GeneralsStory {
 
     private GeneralsClaim.Passed passed(
             long atNanos, List<NodeId> path, @Nullable Delivered heard) {
-        List<Sent> orders = Lists.filter(sent, sent -> path(sent.message()).equals(path));
+        List<Sent> orders = sent.stream().filter(sent -> path(sent.message()).equals(path)).toList();
         List<NodeId> omitted =
                 allBut(Stream.concat(path.stream(), orders.stream().map(Sent::to)));
         return new GeneralsClaim.Passed(atNanos, path.getLast(), instance, heard, orders, omitted);
@@ -128,7 +127,7 @@ final class GeneralsStory {
             }
         }
         List<Delivered> reports =
-                Lists.filter(bySender.values(), delivered -> delivered.number() < decision.cause());
+                bySender.values().stream().filter(delivered -> delivered.number() < decision.cause()).toList();
         List<NodeId> silent = allBut(
                 Stream.concat(Stream.of(decision.node()), reports.stream().map(Delivered::from)));
         return new GeneralsClaim.Decided(
@@ -142,7 +141,7 @@ final class GeneralsStory {
 
     private List<NodeId> allBut(Stream<NodeId> generals) {
         List<NodeId> excluded = generals.toList();
-        return Lists.filter(story.part.shard().nodes(), node -> !excluded.contains(node));
+        return story.part.shard().nodes().stream().filter(node -> !excluded.contains(node)).toList();
     }
 
     private static List<NodeId> path(Message order) {

@@ -1,6 +1,5 @@
 package dev.anachron.explain.story;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.check.Dossier;
@@ -20,7 +19,7 @@ record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
 
     /** Adds at most one step, just before the fault. */
     static void insertInto(List<Claim> story, Dossier run) {
-        Lists.first(story, LeaderAtFault::beginsFault)
+        story.stream().filter(LeaderAtFault::beginsFault).findFirst()
                 .ifPresent(fault -> new LeaderAtFault(story, fault, run).insert());
     }
 
@@ -58,7 +57,7 @@ record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
 
     /** A leader matters if a step is about it, or if another one takes over within the story. */
     private boolean matters(RoleSpan led) {
-        long endNanos = Lists.max(story, Claim::atNanos).orElse(0);
+        long endNanos = story.stream().mapToLong(Claim::atNanos).max().orElse(0);
         return story.stream().anyMatch(step -> isAbout(step, led.node()))
                 || (!run.trace().shards().divided()
                         && rivals(led).anyMatch(other -> other.fromNanos() <= endNanos));

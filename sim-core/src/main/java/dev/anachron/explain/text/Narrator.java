@@ -1,6 +1,5 @@
 package dev.anachron.explain.text;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
@@ -22,6 +21,7 @@ import dev.anachron.trace.FaultType;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Puts the claims of one story into words. No other code words a story, and no code reads these sentences. */
@@ -35,7 +35,7 @@ public final class Narrator {
 
     /** A sentence for each claim, with its moment, its operation and the parties that it names. */
     public List<Evidence> sentences(List<? extends Claim> claims) {
-        return Lists.map(claims, this::sentence);
+        return claims.stream().map(this::sentence).toList();
     }
 
     /** Turns one claim into a sentence. */
@@ -77,7 +77,7 @@ public final class Narrator {
 
     /** Some claims as one paragraph. */
     public String paragraph(List<? extends Claim> claims) {
-        return Lists.join(" ", claims, claim -> sentence(claim).text());
+        return claims.stream().map(claim -> sentence(claim).text()).collect(Collectors.joining(" "));
     }
 
     /**

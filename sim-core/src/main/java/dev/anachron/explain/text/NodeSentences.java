@@ -2,7 +2,6 @@ package dev.anachron.explain.text;
 
 import dev.anachron.base.CommandWords;
 import dev.anachron.base.Digits;
-import dev.anachron.base.Lists;
 import dev.anachron.base.LogicalTime;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -17,6 +16,7 @@ import dev.anachron.trace.TraceEvent.Input;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Turns each {@link NodeClaim} into a sentence, for the {@link Narrator}. {@code say} supplies the names of parties and operations. */
 record NodeSentences(Notation say) {
@@ -90,7 +90,7 @@ record NodeSentences(Notation say) {
 
     private String loop(NodeClaim.Loop loop) {
         List<Input> inputs = loop.inputs();
-        return Lists.join(" led to ", inputs.subList(0, inputs.size() - 1), this::input)
+        return inputs.subList(0, inputs.size() - 1).stream().map(this::input).collect(Collectors.joining(" led to "))
                 + (inputs.size() > 2 ? ", which" : "") + " led to "
                 + input(inputs.getLast()) + " again, "
                 + (loop.atNanos() == inputs.getFirst().atNanos()

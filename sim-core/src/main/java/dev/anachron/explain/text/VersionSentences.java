@@ -2,7 +2,6 @@ package dev.anachron.explain.text;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -30,7 +29,7 @@ record VersionSentences(Notation say) {
             case ReplicationClaim.Confirmed confirmed -> confirmed(confirmed);
             case ReplicationClaim.Overlap overlap -> {
                 List<NodeId> read = HeldVersion.nodes(overlap.read().replicas());
-                List<NodeId> both = Lists.filter(read, overlap.write().replicas()::contains);
+                List<NodeId> both = read.stream().filter(overlap.write().replicas()::contains).toList();
                 yield "The write quorum (" + say.names(overlap.write().replicas())
                         + ") and the read quorum (" + say.names(read)
                         + (both.isEmpty()

@@ -1,6 +1,5 @@
 package dev.anachron.explain.transaction;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
@@ -120,7 +119,7 @@ final class TransactionSteps {
     /** The story; empty if no step was told. */
     List<Claim> end() {
         for (List<JournalEntry> more : offers) {
-            long untold = Lists.count(more, entry -> !selected.containsKey(entry.index()));
+            long untold = more.stream().filter(entry -> !selected.containsKey(entry.index())).count();
             if (selected.size() + untold <= STEPS_AT_MOST) {
                 more.forEach(this::tell);
             }
@@ -128,14 +127,14 @@ final class TransactionSteps {
         if (selected.isEmpty()) {
             return List.of();
         }
-        List<TransactionStepClaim> steps = Lists.map(selected.values(), this::took);
+        List<TransactionStepClaim> steps = selected.values().stream().map(this::took).toList();
         retried.forEach(this::addRetry);
         steps.forEach(story::add);
         if (!run.timeline().faults().isEmpty()) {
             followMessages(steps);
         }
         long sinceNanos =
-                Lists.min(steps, step -> step.operation().invokedNanos()).orElseThrow();
+                steps.stream().mapToLong(step -> step.operation().invokedNanos()).min().orElseThrow();
         List<Claim> all =
                 new ArrayList<>(story.end(sinceNanos, story.latestNanos(untilNanos), null));
         all.sort(Comparator.comparingLong(Claim::atNanos)

@@ -3,7 +3,6 @@ package dev.anachron.explain.transaction;
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Statement;
@@ -96,7 +95,7 @@ public final class TransactionStories {
                         && all.statements().stream().noneMatch(Statement::writes))
                 .flatMap(steps.index::attempts)
                 .forEach(attempt -> attempt.all(Executed.class).limit(2).forEach(steps::tell));
-        Lists.first(attempts, attempt -> attempt.abort().isPresent())
+        attempts.stream().filter(attempt -> attempt.abort().isPresent()).findFirst()
                 .ifPresentOrElse(new AbortStory(steps)::tell, () -> tellWaits(attempts, steps));
         offerSteps(attempts, steps);
         return steps.end();

@@ -1,7 +1,6 @@
 package dev.anachron.explain.transaction;
 
 import dev.anachron.base.Action;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.lost.Losses;
@@ -44,14 +43,14 @@ public final class TransactionStory {
         }
         for (Operation operation : involved) {
             steps.removeAll(otherAttempts(
-                    Lists.filter(steps, step -> step.operation().equals(operation)), involved));
+                    steps.stream().filter(step -> step.operation().equals(operation)).toList(), involved));
         }
         steps.forEach(story::add);
         steps.forEach(step -> story.goBackFrom(step.noted()));
         if (steps.isEmpty()) {
             return WorkloadStory.of(blamed, story);
         }
-        long sinceNanos = Lists.min(involved, Operation::invokedNanos).orElseThrow();
+        long sinceNanos = involved.stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
         boolean lost = blamed.stream().anyMatch(Losses.writes(run)::contains);
         return story.end(
                 sinceNanos,

@@ -1,6 +1,5 @@
 package dev.anachron.fault.byzantine;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.World;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
 record Plot(List<NodeId> traitors, List<NodeId> receivers, World world) {
     /** The receivers that are not traitors themselves. */
     List<NodeId> strangers() {
-        return Lists.filter(receivers, receiver -> !traitors.contains(receiver));
+        return receivers.stream().filter(receiver -> !traitors.contains(receiver)).toList();
     }
 
     /** This share of the loyal nodes and of the clients, at least one of each. */
@@ -27,8 +26,8 @@ record Plot(List<NodeId> traitors, List<NodeId> receivers, World world) {
         List<NodeId> nodes = world.nodes();
         List<NodeId> strangers = strangers();
         return Stream.concat(
-                        drawShare(Lists.filter(strangers, nodes::contains), share),
-                        drawShare(Lists.filter(strangers, party -> !nodes.contains(party)), share))
+                        drawShare(strangers.stream().filter(nodes::contains).toList(), share),
+                        drawShare(strangers.stream().filter(party -> !nodes.contains(party)).toList(), share))
                 .toList();
     }
 

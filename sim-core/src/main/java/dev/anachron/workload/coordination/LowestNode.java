@@ -1,7 +1,6 @@
 package dev.anachron.workload.coordination;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
@@ -169,7 +168,7 @@ public final class LowestNode implements Recipe {
             token = changed.position();
             list(context);
         } else if (asked.verb() == Verb.CHILDREN) {
-            onListing(Lists.map(Value.items(answer), Value::text), context);
+            onListing(Value.items(answer).stream().map(Value::text).toList(), context);
         } else if (asked.verb() == Verb.EXISTS && asked.key().equals(path(ownNode))) {
             token = changed.position();
             hold(context);
@@ -194,14 +193,14 @@ public final class LowestNode implements Recipe {
     }
 
     private void onListing(List<String> names, RecipeContext context) {
-        List<String> byNumber = Lists.sorted(names, Comparator.comparingLong(Znodes::number));
+        List<String> byNumber = names.stream().sorted(Comparator.comparingLong(Znodes::number)).toList();
         if (ownNode.isEmpty()) {
-            ownNode = Lists.first(byNumber, name -> isOwn(name, context)).orElse("");
+            ownNode = byNumber.stream().filter(name -> isOwn(name, context)).findFirst().orElse("");
         }
         // A request that was given up may have created a node after all, for which its owner would
         // wait for ever.
         Optional<String> duplicate =
-                Lists.first(byNumber, name -> isOwn(name, context) && !name.equals(ownNode));
+                byNumber.stream().filter(name -> isOwn(name, context) && !name.equals(ownNode)).findFirst();
         if (duplicate.isPresent() && !leavesNodes()) {
             context.ask(Verb.DELETE, path(duplicate.get()), false);
             list(context);

@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.chart;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.comparison.Pooling;
@@ -30,7 +29,7 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
 
     /** The groups of the table, or all clients together if a chart has no room for those. */
     public static ClientGroups of(List<Judged> variants, Predicate<ClientGroups> fits) {
-        List<String> names = names(Pooling.of(Lists.map(variants, Judged::setup)), variants);
+        List<String> names = names(Pooling.of(variants.stream().map(Judged::setup).toList()), variants);
         List<String> entries = names(Pooling.GROUPS, variants);
         List<String> parts = entries.size() > 1 && haveColours(entries) ? entries : List.of();
         ClientGroups table = new ClientGroups(names.size() > 1 ? names : ALL.names, parts, false);
@@ -79,7 +78,7 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
 
     /** The rows of reads. */
     public List<Row> reads(Judged judged) {
-        return Lists.filter(rows(judged), row -> row.requests.kind() == OperationKind.READ);
+        return rows(judged).stream().filter(row -> row.requests.kind() == OperationKind.READ).toList();
     }
 
     /** A group's colour; {@code usual} if the chart has only one group, and black for a group that it does not tell apart. */

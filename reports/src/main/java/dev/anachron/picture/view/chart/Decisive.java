@@ -4,7 +4,6 @@ import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
 import dev.anachron.base.Described;
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
@@ -87,13 +86,13 @@ public record Decisive(long atNanos, String words) {
     public static List<StatesAtMoment> states(Judged judged) {
         return new SharedData<>(
                         Decisive.class,
-                        () -> states(judged, Lists.map(of(judged), Decisive::atNanos)))
+                        () -> states(judged, of(judged).stream().map(Decisive::atNanos).toList()))
                 .in(judged);
     }
 
     /** The states at these moments. The end of the run is read, too, so that an object that appears later has an empty cell. */
     public static List<StatesAtMoment> states(Judged judged, List<Long> momentsNanos) {
-        List<Long> times = Lists.concat(momentsNanos, List.of(judged.simulatedNanos()));
+        List<Long> times = Stream.concat(momentsNanos.stream(), Stream.of(judged.simulatedNanos())).toList();
         // Recorded states have gaps. For a moment in a gap, use only the facts of the trace.
         Run run = judged.run();
         boolean watched =
@@ -177,8 +176,7 @@ public record Decisive(long atNanos, String words) {
     }
 
     private static Optional<FaultReport> firstEffectiveFault(Judged judged, long untilNanos) {
-        return Lists.first(
-                judged.run().faults(), fault -> fault.hadEffect() && fault.atNanos() < untilNanos);
+        return judged.run().faults().stream().filter(fault -> fault.hadEffect() && fault.atNanos() < untilNanos).findFirst();
     }
 
     /** {@code 2.211s: c1 read x → 8102} */

@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.comparison;
 
-import dev.anachron.base.Lists;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.RequestColumn;
 import dev.anachron.comparison.Row;
@@ -72,7 +71,7 @@ record Panel(
                     .toList();
             Ruler ruler = column.isShare()
                     ? Ruler.PERCENT
-                    : Ruler.ofTimes(Lists.map(numbers, Printed::value));
+                    : Ruler.ofTimes(numbers.stream().map(Printed::value).toList());
             Panel whole =
                     new Panel(column, ruler, from + panels.size() * step, step - GAP, letters, 0);
             double widest = numbers.stream().mapToDouble(Printed::width).max().orElse(0);
@@ -104,7 +103,7 @@ record Panel(
         canvas.box(BACKGROUND, new Box(left, top, width, bottom - top), "");
         canvas.add(new Mark.Lines(
                 new Style.Paint(Role.GRID, Pen.THIN),
-                Lists.map(ruler.ticks(), tick -> new Segment(x(tick), top, x(tick), bottom))));
+                ruler.ticks().stream().map(tick -> new Segment(x(tick), top, x(tick), bottom)).toList()));
     }
 
     /** A refusal has no dot, since its time is no latency. The word "refused" is at the slow end, where a refusal ranks. */

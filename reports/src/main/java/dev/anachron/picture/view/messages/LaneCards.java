@@ -2,7 +2,6 @@ package dev.anachron.picture.view.messages;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.engine.Run;
 import dev.anachron.report.messages.MessageDiagram;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Words what a lane shows of the fields that its node reports (its "card"): those that the author named, duties, differing members, and a lease. */
 final class LaneCards {
@@ -47,7 +47,7 @@ final class LaneCards {
     }
 
     List<Long> changes(NodeId lane) {
-        return Lists.concat(cards.of(lane).keySet(), lease(lane).keySet());
+        return Stream.concat(cards.of(lane).keySet().stream(), lease(lane).keySet().stream()).toList();
     }
 
     /** @param explained the moments at which the lane has other words for the end of a field */

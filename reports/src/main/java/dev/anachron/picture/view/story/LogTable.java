@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.base.Lists;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.TextStyle;
 
@@ -44,7 +43,7 @@ record LogTable(
 
         /** The fullest text that fits a width, or else the shortest. */
         String fitting(TextStyle look, double width) {
-            return Lists.first(texts, text -> look.width(text) + 1 <= width)
+            return texts.stream().filter(text -> look.width(text) + 1 <= width).findFirst()
                     .orElse(texts.getLast());
         }
     }

@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
@@ -236,7 +235,7 @@ final class Schedule {
         } else if (claim instanceof EventClaim.Clock wrong) {
             texts.add("wrong clock of " + wrong.clock().node());
         }
-        return Lists.first(texts, text -> TEXT.width(text) + 12 <= row.width())
+        return texts.stream().filter(text -> TEXT.width(text) + 12 <= row.width()).findFirst()
                 .orElse(texts.getFirst());
     }
 

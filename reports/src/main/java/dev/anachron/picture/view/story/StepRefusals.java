@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 import dev.anachron.report.script.Replies;
@@ -51,7 +50,7 @@ record StepRefusals(Dossier run) {
                         && atNanos <= sent.atNanos()
                         && sent.atNanos() <= step.returnedNanos())
                 .findFirst()
-                .or(() -> Lists.last(replies, sent -> sent.atNanos() <= atNanos))
+                .or(() -> replies.stream().filter(sent -> sent.atNanos() <= atNanos).reduce((_, later) -> later))
                 .filter(sent -> sent.message() instanceof Response.Redirect redirect
                         && redirect.leader() == null)
                 .isEmpty();

@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.TransactionClaim;
@@ -23,6 +22,7 @@ import dev.anachron.report.Judged;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Draws the steps of transactions in columns, and beside them the cycle of dependencies or waits that they form, if any. */
 final class TransactionDiagram {
@@ -80,7 +80,7 @@ final class TransactionDiagram {
     }
 
     private Drawing drawing(String classes, double width, double height) {
-        String description = Lists.join(" ", narrator.sentences(story), Evidence::text);
+        String description = narrator.sentences(story).stream().map(Evidence::text).collect(Collectors.joining(" "));
         return canvas.drawing(new Style.Classes(classes), width, height + 2, "", description);
     }
 
@@ -88,10 +88,10 @@ final class TransactionDiagram {
     private double drawCycleIfAny(double x, double top, double row) {
         for (Claim claim : story) {
             if (claim instanceof NoSerialOrder order) {
-                List<Link> links = Lists.map(order.cycle(), Link::before);
+                List<Link> links = order.cycle().stream().map(Link::before).toList();
                 return drawCycle("Impossible: each before the next", links, x, top, row);
             } else if (claim instanceof Deadlock deadlock) {
-                List<Link> links = Lists.map(deadlock.waits(), Link::waiting);
+                List<Link> links = deadlock.waits().stream().map(Link::waiting).toList();
                 return drawCycle("Deadlock: each waits for the next", links, x, top, row);
             }
         }

@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.base.Lists;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.story.StoryDiagram;
@@ -8,6 +7,7 @@ import dev.anachron.picture.view.summary.SummaryPicture.Caption;
 import dev.anachron.player.Film;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The sizes of a picture: its width, the distance of lanes, half the height of a bar, and the gap between panels. */
 record Format(double width, double step, double half, double gap) {
@@ -21,8 +21,7 @@ record Format(double width, double step, double half, double gap) {
     }
 
     Drawing drawing(Canvas canvas, double height, List<Caption> captions) {
-        String description = Lists.join(
-                "; ", captions, caption -> (caption.text() + " " + caption.wrong()).strip());
+        String description = captions.stream().map(caption -> (caption.text() + " " + caption.wrong()).strip()).collect(Collectors.joining("; "));
         return canvas.drawing(
                 narrow() ? Styles.NARROW : Styles.WIDE, width, height, "", description);
     }

@@ -1,7 +1,6 @@
 package dev.anachron.picture.view.summary;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
@@ -45,7 +44,7 @@ record KeyEvents(
     static KeyEvents of(
             FilmRecords records, Trace trace, PictureSubject subject, List<Claim> story) {
         List<Claim> claims =
-                Lists.filter(story, claim -> !subject.isTypical() && !claim.isBesideStory());
+                story.stream().filter(claim -> !subject.isTypical() && !claim.isBesideStory()).toList();
         Set<DrawnOperation> calls = new LinkedHashSet<>(records.calls(subject));
         claims.stream()
                 .flatMap(claim -> operations(records, claim))
@@ -70,7 +69,7 @@ record KeyEvents(
         facts.forEach(fact -> messages.operation(fact).ifPresent(named::add));
         calls.addAll(named);
         List<DrawnOperation> inOrder =
-                Lists.sorted(calls, Comparator.comparingLong(DrawnOperation::invokedNanos));
+                calls.stream().sorted(Comparator.comparingLong(DrawnOperation::invokedNanos)).toList();
         KeyEvents all = new KeyEvents(records, subject, claims, inOrder, messages);
         boolean fits = calls.size() <= Panels.AT_MOST
                 || (calls.size() <= MAX_OPERATIONS_TO_TRY && Panels.fit(all));
@@ -86,7 +85,7 @@ record KeyEvents(
                         .reversed())
                 .limit(Math.max(Panels.AT_MOST, Math.min(named.size(), FEW_OPERATIONS)))
                 .toList();
-        return Lists.filter(calls, kept::contains);
+        return calls.stream().filter(kept::contains).toList();
     }
 
     private static Stream<Operation> operations(FilmRecords records, Claim claim) {
@@ -162,7 +161,7 @@ record KeyEvents(
     }
 
     private Optional<DrawnOperation> call(int id) {
-        return Lists.first(calls, call -> call.id() == id);
+        return calls.stream().filter(call -> call.id() == id).findFirst();
     }
 
     /** The item of a deletion that had no effect. */
@@ -185,7 +184,7 @@ record KeyEvents(
 
     /** The object of the story; empty for none. */
     String key() {
-        return wrong().or(() -> Lists.first(calls, operation -> !operation.key().isEmpty()))
+        return wrong().or(() -> calls.stream().filter(operation -> !operation.key().isEmpty()).findFirst())
                 .map(DrawnOperation::key)
                 .orElse("");
     }

@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.base.Lists;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.view.summary.NamedMessages.Named;
 import dev.anachron.player.Film;
@@ -45,7 +44,7 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
                 .filter(side -> !side.isEmpty())
                 .findFirst()
                 .map(side -> new NetworkCut(
-                        side, Lists.filter(sides.keySet(), fault -> side.equals(sides.get(fault)))))
+                        side, sides.keySet().stream().filter(fault -> side.equals(sides.get(fault))).toList()))
                 .orElse(new NetworkCut(Set.of(), List.of()));
     }
 
@@ -53,7 +52,7 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
     private static Set<Integer> beyond(
             KeyEvents keyEvents, NodeStates.Grip grip, List<Integer> parties) {
         FilmRecords records = keyEvents.records();
-        List<Integer> nodes = Lists.filter(parties, party -> !records.isClient(party));
+        List<Integer> nodes = parties.stream().filter(party -> !records.isClient(party)).toList();
         if (nodes.isEmpty()) {
             return Set.of();
         }

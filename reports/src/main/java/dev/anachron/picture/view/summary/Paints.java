@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.base.Lists;
 import dev.anachron.picture.layout.Marks;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
@@ -87,7 +86,7 @@ public final class Paints {
     private static Mark.Simple outline(Mark.Lines mark) {
         if (mark.style().equals(Styles.FAULT_STRIPES)) {
             return new Mark.Polyline(
-                    mark.style(), Lists.flatMap(mark.lines(), line -> stripes(line)), true);
+                    mark.style(), mark.lines().stream().flatMap(line -> stripes(line).stream()).toList(), true);
         }
         double height = BAND_HEIGHTS.getOrDefault(mark.style(), 0.0);
         List<Box> bands = mark.lines().stream()

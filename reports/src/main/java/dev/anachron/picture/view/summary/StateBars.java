@@ -2,7 +2,6 @@ package dev.anachron.picture.view.summary;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.explain.EventClaim;
@@ -316,7 +315,7 @@ final class StateBars {
             return new State(Standing.HAS, feat.decided(), /* lock= */ false, feat, "");
         }
         Optional<Held> now =
-                Lists.first(held, holding -> holding.fromNanos() <= at && holding.toNanos() > at);
+                held.stream().filter(holding -> holding.fromNanos() <= at && holding.toNanos() > at).findFirst();
         String value = now.map(keyEvents::item).orElse("");
         // In a story about clients that compete for a lock, the service's own leader would be taken
         // for its holder.
@@ -359,7 +358,7 @@ final class StateBars {
     }
 
     private Optional<MissingCopy> missing(int party) {
-        return Lists.first(missing, copy -> copy.party() == party);
+        return missing.stream().filter(copy -> copy.party() == party).findFirst();
     }
 
     /** Whether a node's value is worth showing. If there are leaders, only that of a node which served a drawn request is, since followers always lag. */
@@ -380,7 +379,7 @@ final class StateBars {
     /** Whether a client has a lock, or goes on as if it had. */
     private Standing lockStanding(int party, long atNanos) {
         List<Film.Tenure> past =
-                Lists.filter(records.tenures(party), tenure -> tenure.fromNanos() <= atNanos);
+                records.tenures(party).stream().filter(tenure -> tenure.fromNanos() <= atNanos).toList();
         if (past.isEmpty()) {
             return Standing.NONE;
         }

@@ -1,7 +1,6 @@
 package dev.anachron.picture.view.summary;
 
 import dev.anachron.base.Interval;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
@@ -108,8 +107,7 @@ final class Strip {
                 ? window
                 : WHOLE_RUN;
         String key = counted.equals(WHOLE_RUN) ? "each tick is an answer" : "only measured answers";
-        ruler.drawFaults(Lists.sorted(
-                records.faults(), Comparator.comparing(fault -> !isInStory.test(fault))));
+        ruler.drawFaults(records.faults().stream().sorted(Comparator.comparing(fault -> !isInStory.test(fault))).toList());
         drawAnswers(bottom(), counted);
         ruler.drawAxis(bottom() + 14);
         if (right > 500) {
@@ -130,9 +128,9 @@ final class Strip {
                 .filter(operation -> counted.contains(Math.max(0, operation.invokedNanos())))
                 .toList();
         List<DrawnOperation> good =
-                Lists.filter(ofClients, operation -> operation.ok() && !isWrong(operation));
+                ofClients.stream().filter(operation -> operation.ok() && !isWrong(operation)).toList();
         ruler.drawMarks(Styles.ANSWERS, good, bottom - ANSWERS_HEIGHT / 4);
-        List<DrawnOperation> wrong = Lists.filter(ofClients, this::isWrong);
+        List<DrawnOperation> wrong = ofClients.stream().filter(this::isWrong).toList();
         ruler.drawMarks(Styles.WRONG, wrong, bottom - ANSWERS_HEIGHT / 2);
         return wrong;
     }
@@ -167,7 +165,7 @@ final class Strip {
         String extent = subject.extent();
         // The operation of the story is marked even if it is not stale.
         int count = subject.kind() == PictureSubject.Kind.OLD
-                ? (int) Lists.count(wrong, records::isStale)
+                ? (int) wrong.stream().filter(records::isStale).count()
                 : wrong.size();
         if (count > 0 || !extent.isEmpty()) {
             String text = extent.isEmpty() ? subject.kind().count(count, adds) : extent;

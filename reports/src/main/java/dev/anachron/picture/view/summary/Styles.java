@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.base.Lists;
 import dev.anachron.picture.model.Style.Classes;
 import dev.anachron.picture.model.TextStyle;
 
@@ -55,6 +54,6 @@ final class Styles {
 
     /** The first of these texts that fits into a bar in bold letters; empty if none does. */
     static String fitting(List<String> texts, double width) {
-        return Lists.first(texts, text -> BOLD.width(text) + 8 < width).orElse("");
+        return texts.stream().filter(text -> BOLD.width(text) + 8 < width).findFirst().orElse("");
     }
 }

@@ -1,7 +1,6 @@
 package dev.anachron.picture.view.sweep;
 
 import dev.anachron.base.Counts;
-import dev.anachron.base.Lists;
 import dev.anachron.comparison.Amount;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Scale;
@@ -133,8 +132,7 @@ final class SweepAxes {
 
     /** Names a mean or a sum of runs. One chart may have both the pooled requests of some clients and the means of others. */
     private static String basisSuffix(Quantity quantity, List<Estimate> all) {
-        List<Estimate> known = Lists.filter(
-                all, estimate -> estimate.amount().exists() && estimate.tally().ended() > 1);
+        List<Estimate> known = all.stream().filter(estimate -> estimate.amount().exists() && estimate.tally().ended() > 1).toList();
         String runs = " of " + Counts.grouped(all.getFirst().tally().runs(), "run");
         if (known.stream().anyMatch(Estimate::isMean)) {
             return (known.stream().allMatch(Estimate::isMean) ? ", mean" : ", partly means") + runs;

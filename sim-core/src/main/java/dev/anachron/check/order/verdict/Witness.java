@@ -1,7 +1,6 @@
 package dev.anachron.check.order.verdict;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.check.Effect;
 import dev.anachron.check.TimedEvidence;
@@ -69,15 +68,14 @@ public final class Witness {
         for (int ground : grounds) {
             witness.named.add(ground);
         }
-        return witness.verdict(Lists.join("; ", paths, witness::describe)
+        return witness.verdict(paths.stream().map(witness::describe).collect(Collectors.joining("; "))
                 + ": the answer lacks "
-                + Lists.join(
-                        " or ", paths, path -> witness.brief(path.getFirst().from()))
+                + paths.stream().map(path -> witness.brief(path.getFirst().from())).collect(Collectors.joining(" or "))
                 + ".");
     }
 
     private Verdict cycle(List<PathStep> cycle) {
-        List<PathStep> reasoned = Lists.filter(cycle, this::hasReason);
+        List<PathStep> reasoned = cycle.stream().filter(this::hasReason).toList();
         cycle.forEach(this::name);
         reasoned.forEach(step -> edgesToJustify.add(step.edge()));
         String sentence = reasoned.size() == 1
@@ -93,7 +91,7 @@ public final class Witness {
     }
 
     private Verdict verdict(String sentence) {
-        return Verdict.invalid(sentence, Lists.map(named, operation -> evidence(deps, operation)));
+        return Verdict.invalid(sentence, named.stream().map(operation -> evidence(deps, operation)).toList());
     }
 
     /** Whether a read demands this step: its answer would be wrong if the step were reversed. */

@@ -2,7 +2,6 @@ package dev.anachron.check.order.version;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
@@ -40,7 +39,7 @@ final class Deletions {
 
         OfObject indexed() {
             if (byEnd.size() < all.size()) {
-                byEnd = Lists.sorted(all, Comparator.comparingLong(Deletion::endedNanos));
+                byEnd = all.stream().sorted(Comparator.comparingLong(Deletion::endedNanos)).toList();
                 newestEnded = newestSoFar(byEnd);
                 newest = newestSoFar(all);
                 firstCallNanos = new long[all.size()];

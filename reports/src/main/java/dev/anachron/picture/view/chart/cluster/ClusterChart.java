@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.chart.cluster;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
@@ -12,6 +11,7 @@ import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Draws nodes, clients and links at the one or two decisive moments of a run, side by side, for slides. */
 public final class ClusterChart extends Chart {
@@ -50,7 +50,7 @@ public final class ClusterChart extends Chart {
             moments = moments.subList(moments.size() - 1, moments.size());
             painted = new Painted(judged, width(moments), HEIGHT);
         }
-        List<Long> times = Lists.map(moments, Decisive::atNanos);
+        List<Long> times = moments.stream().map(Decisive::atNanos).toList();
         List<StatesAtMoment> all = Decisive.states(judged);
         List<StatesAtMoment> stills = all.subList(all.size() - moments.size(), all.size());
         List<List<UnderWay>> messages = UnderWay.at(times, judged.run());
@@ -83,7 +83,7 @@ public final class ClusterChart extends Chart {
         String rivalLeaders = leaders.size() < 2
                 ? ""
                 : String.join(" and ", leaders) + " each believed that it led";
-        String nodeTexts = Lists.join("; ", nodes, node -> node + " " + Painted.words(last, node));
+        String nodeTexts = nodes.stream().map(node -> node + " " + Painted.words(last, node)).collect(Collectors.joining("; "));
         return TitleWords.summary(
                 title(judged),
                 List.of(Decisive.broken(judged), rivalLeaders),

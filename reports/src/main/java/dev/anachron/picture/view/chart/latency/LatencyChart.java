@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.chart.latency;
 
-import dev.anachron.base.Lists;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
@@ -40,7 +39,7 @@ public final class LatencyChart extends Chart {
 
     @Override
     public List<Figure> parts(Judged judged, List<Judged> variants) {
-        return Lists.map(kinds(variants), kind -> draw(kind, judged, variants));
+        return kinds(variants).stream().map(kind -> draw(kind, judged, variants)).toList();
     }
 
     /** The kind whose latency the question is about comes first. A run without requests has an empty band of reads. */

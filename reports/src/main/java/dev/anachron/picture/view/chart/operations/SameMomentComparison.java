@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.chart.operations;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Draws the operations around a violation, and those of the same clients at the same time in the other variants, on one time axis. */
@@ -90,7 +90,7 @@ public final class SameMomentComparison extends Comparison {
                             .thenComparingLong(
                                     operation -> Math.abs(operation.invokedNanos() - atNanos)))
                     .toList();
-            return Lists.sorted(Overlaps.apart(seen), Comparator.comparingInt(Operation::id));
+            return Overlaps.apart(seen).stream().sorted(Comparator.comparingInt(Operation::id)).toList();
         }
 
         List<NodeId> clients() {
@@ -129,7 +129,7 @@ public final class SameMomentComparison extends Comparison {
                         new Breach(judged, proof, Math.max(0, at - SimTime.millis(before)), at))
                 .filter(breach -> breach.operations(history) <= OPERATIONS_AT_MOST)
                 .toList();
-        return Lists.first(fitting, Breach::hasRoomForTexts)
+        return fitting.stream().filter(Breach::hasRoomForTexts).findFirst()
                 .or(() -> fitting.stream().findFirst());
     }
 
@@ -200,7 +200,7 @@ public final class SameMomentComparison extends Comparison {
     }
 
     private static String alt(Breach breach, List<Judged> variants) {
-        String clients = Lists.join(" and ", breach.clients(), NodeId::name);
+        String clients = breach.clients().stream().map(NodeId::name).collect(Collectors.joining(" and "));
         return "Operations of " + clients + " in " + variants.size()
                 + " variants, from " + SimTime.text(breach.fromNanos()) + " to "
                 + SimTime.text(breach.toNanos()) + "; "

@@ -1,7 +1,6 @@
 package dev.anachron.picture.view.chart.staleness;
 
 import dev.anachron.base.Digits;
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.LostItems;
 import dev.anachron.check.measure.ReturnedItems;
@@ -142,7 +141,7 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
     private String counts(List<String> groupNames) {
         List<ReadStaleness> reads = reads(groupNames);
         StaleShare share = StaleShare.of(judged, reads);
-        long back = Lists.count(reads, backwards());
+        long back = reads.stream().filter(backwards()).count();
         return reads.isEmpty()
                 ? "no reads to measure"
                 : share.share() + " stale"
@@ -163,7 +162,7 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
     }
 
     private List<ReadStaleness> reads(List<String> groupNames) {
-        return Lists.flatMap(groupNames, name -> Staleness.measured(judged.dossier(), name));
+        return groupNames.stream().flatMap(name -> Staleness.measured(judged.dossier(), name).stream()).toList();
     }
 
     private Predicate<ReadStaleness> backwards() {

@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.chart.visibility;
 
-import dev.anachron.base.Lists;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
@@ -118,8 +117,7 @@ public final class VisibilityComparison extends Comparison {
 
     @Override
     public Optional<Figure> draw(Report report) {
-        List<Judged> probed = Lists.filter(
-                report.variants(), judged -> !judged.run().trace().visibility().isEmpty());
+        List<Judged> probed = report.variants().stream().filter(judged -> !judged.run().trace().visibility().isEmpty()).toList();
         if (probed.isEmpty()) {
             return Optional.empty();
         }
@@ -128,7 +126,7 @@ public final class VisibilityComparison extends Comparison {
             String ownSettings = settings(SetUpLine.of(judged, probed).own().values().stream());
             String label = judged.variant().name()
                     + (ownSettings.isEmpty() ? "" : " (" + ownSettings + ")");
-            int number = (int) Lists.count(curves, Curve::stale);
+            int number = (int) curves.stream().filter(Curve::stale).count();
             curves.add(new Curve(report.variants().size() > 1 ? label : "", number, judged));
         }
         double last =
@@ -137,7 +135,7 @@ public final class VisibilityComparison extends Comparison {
         List<Series> series = new ArrayList<>();
         curves.forEach(curve -> series.add(line(curve, curve.key(curves.size()), end)));
         List<Curve> published =
-                Lists.filter(curves, curve -> curve.stale() && !curve.diamonds().isEmpty());
+                curves.stream().filter(curve -> curve.stale() && !curve.diamonds().isEmpty()).toList();
         published.forEach(curve ->
                 series.add(new Series.Points("", curve.role(), Shape.DIAMOND, curve.diamonds())));
         if (!published.isEmpty()) {
@@ -170,7 +168,7 @@ public final class VisibilityComparison extends Comparison {
         String shared = settings(probed.getFirst().variant().values().stream()
                 .filter(value -> value.rank() == Rank.QUORUM || value.rank() == Rank.BACKGROUND)
                 .filter(value -> !differing.contains(value)));
-        List<String> keys = Lists.map(curves, curve -> curve.key(curves.size()));
+        List<String> keys = curves.stream().map(curve -> curve.key(curves.size())).toList();
         return new Figure.Heading(
                 title(),
                 shared,
