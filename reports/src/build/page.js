@@ -1,6 +1,7 @@
 /**
- * @fileoverview What the page's scripts find there and do not define: their data, which dev.anachron.player.Film and
- * dev.anachron.run.Embedded write, D3, and what the compiler's own list of browser interfaces lacks.
+ * @fileoverview What the page's scripts find there and do not define: their data, which
+ * dev.anachron.player.Film and dev.anachron.run.Embedded write, D3, and what the compiler's own
+ * list of browser interfaces lacks.
  * @externs
  */
 
@@ -17,17 +18,19 @@ var FilmParty;
 var FilmEvents;
 
 /**
- * @typedef {{number: !Array<number>, type: !Array<number>, text: !Array<number>, from: !Array<number>,
- *   to: !Array<number>, sent: !Float64Array, arrived: !Float64Array, ended: !Float64Array, fate: !Array<number>,
- *   why: !Array<number>, answer: !Array<number>, operation: !Array<number>}}
+ * @typedef {{number: !Array<number>, type: !Array<number>, text: !Array<number>,
+ *   from: !Array<number>, to: !Array<number>, sent: !Float64Array, arrived: !Float64Array,
+ *   ended: !Float64Array, fate: !Array<number>, why: !Array<number>, answer: !Array<number>,
+ *   operation: !Array<number>}}
  */
 var FilmMessages;
 
 /**
- * @typedef {{id: !Array<number>, client: !Array<number>, invoked: !Float64Array, returned: !Float64Array,
- *   outcome: !Array<number>, failure: !Array<number>, call: !Array<number>, brief: !Array<number>,
- *   argument: !Array<number>, many: !Array<number>, result: !Array<number>, key: !Array<number>,
- *   servedBy: !Array<number>, kind: !Array<number>, mark: !Array<number>, stale: !Array<number>}}
+ * @typedef {{id: !Array<number>, client: !Array<number>, invoked: !Float64Array,
+ *   returned: !Float64Array, outcome: !Array<number>, failure: !Array<number>,
+ *   call: !Array<number>, brief: !Array<number>, argument: !Array<number>, many: !Array<number>,
+ *   result: !Array<number>, key: !Array<number>, servedBy: !Array<number>, kind: !Array<number>,
+ *   mark: !Array<number>, stale: !Array<number>}}
  */
 var FilmOperations;
 
@@ -37,7 +40,10 @@ var FilmOperations;
  */
 var FilmFault;
 
-/** @typedef {{party: number, fromNanos: number, toNanos: number, outvotedNanos: number, era: string}} */
+/**
+ * @typedef {{party: number, fromNanos: number, toNanos: number, outvotedNanos: number,
+ *   era: string}}
+ */
 var FilmReign;
 
 /** @typedef {{lock: string, party: number, token: number, fromNanos: number, toNanos: number}} */
@@ -53,26 +59,27 @@ var FilmMoment;
 var FilmLogged;
 
 /**
- * @typedef {{party: number, name: string, meaning: {kind: string, label: string}, at: !Array<number>,
- *   value: !Array<number>}}
+ * @typedef {{party: number, name: string, meaning: {kind: string, label: string},
+ *   at: !Array<number>, value: !Array<number>}}
  */
 var FilmSteps;
 
 /**
- * @typedef {{party: number, object: string, hint: boolean, at: !Array<number>, version: !Array<number>,
- *   value: !Array<number>}}
+ * @typedef {{party: number, object: string, hint: boolean, at: !Array<number>,
+ *   version: !Array<number>, value: !Array<number>}}
  */
 var FilmHolding;
 
 /**
- * @typedef {{party: number, name: string, byWallClock: boolean, backing: boolean, at: !Array<number>,
- *   until: !Array<number>, ends: !Array<number>}}
+ * @typedef {{party: number, name: string, byWallClock: boolean, backing: boolean,
+ *   at: !Array<number>, until: !Array<number>, ends: !Array<number>}}
  */
 var FilmLease;
 
 /**
- * @typedef {{party: number, at: !Array<number>, monotonic: !Array<number>, monotonicPpb: !Array<number>,
- *   wall: !Array<number>, wallPpb: !Array<number>, uncertainty: !Array<number>}}
+ * @typedef {{party: number, at: !Array<number>, monotonic: !Array<number>,
+ *   monotonicPpb: !Array<number>, wall: !Array<number>, wallPpb: !Array<number>,
+ *   uncertainty: !Array<number>}}
  */
 var FilmClock;
 
@@ -86,11 +93,11 @@ var FilmGrip;
 var FilmTimeouts;
 
 /**
- * @typedef {{states: !Array<!FilmSteps>, logs: !Array<{party: number, at: !Array<number>, slot: !Array<number>,
- *   term: !Array<number>, entry: !Array<number>}>, marks: !Array<!FilmSteps>, holdings: !Array<!FilmHolding>,
- *   entries: {text: !Array<number>, id: !Array<number>, brief: !Array<number>},
- *   versions: {text: !Array<number>, times: !Array<number>, position: !Array<number>,
- *     epoch: !Array<number>, count: !Array<number>},
+ * @typedef {{states: !Array<!FilmSteps>, logs: !Array<{party: number, at: !Array<number>,
+ *   slot: !Array<number>, term: !Array<number>, entry: !Array<number>}>, marks: !Array<!FilmSteps>,
+ *   holdings: !Array<!FilmHolding>, entries: {text: !Array<number>, id: !Array<number>,
+ *   brief: !Array<number>}, versions: {text: !Array<number>, times: !Array<number>,
+ *   position: !Array<number>, epoch: !Array<number>, count: !Array<number>},
  *   leases: !Array<!FilmLease>, clocks: !Array<!FilmClock>, grips: !Array<!FilmGrip>,
  *   timeouts: !Array<!FilmTimeouts>}}
  */
@@ -141,16 +148,20 @@ FilmData.prototype.interior;
 /** @type {!Array<{text: number, brief: number}>} */
 FilmData.prototype.briefs;
 
-/** @typedef {{path: string, label: string, unit: string, value: string, values: !Array<string>, scale: boolean}} */
+/**
+ * @typedef {{path: string, label: string, unit: string, value: string, values: !Array<string>,
+ *   scale: boolean}}
+ */
 var Knob;
 
 /**
  * What a page holds so that it can run its scenario.
  *
  * @typedef {{name: string, file: string, version: string, seed: string, sets: !Array<string>,
- *   variants: !Array<string>, yaml: string, written: (string|undefined), knobs: !Array<!Knob>, editing: boolean,
- *   exercises: (!Array<!Exercise>|undefined), questions: (!Array<!ExamQuestion>|undefined),
- *   challenge: (!Challenge|undefined), idle: (!IdleClusters|undefined)}}
+ *   variants: !Array<string>, yaml: string, written: (string|undefined), knobs: !Array<!Knob>,
+ *   editing: boolean, exercises: (!Array<!Exercise>|undefined),
+ *   questions: (!Array<!ExamQuestion>|undefined), challenge: (!Challenge|undefined),
+ *   idle: (!IdleClusters|undefined)}}
  */
 var PageRequest;
 
@@ -176,7 +187,8 @@ var ExamQuestion;
 var Attempt;
 
 /**
- * The failures that a run can have, with the names of those that its card shows, and of those to count.
+ * The failures that a run can have, with the names of those that its card shows, and of those to
+ * count.
  *
  * @typedef {{undisturbed: boolean, asked: !Array<string>, shown: !Array<string>,
  *   all: !Object<string, {promise: string, noun: string, clause: string, state: string}>}}
@@ -190,13 +202,16 @@ var RunFailures;
  */
 var LinkedPlace;
 
-/** @typedef {{start: string, plans: !Array<!Plan>, borrowed: !Array<!TakenAction>, atNanos: number}} */
+/**
+ * @typedef {{start: string, plans: !Array<!Plan>, borrowed: !Array<!TakenAction>, atNanos: number}}
+ */
 var TakenStart;
 
 /**
  * A variant in result.json, as far as the page reads it.
  *
- * @typedef {{name: string, mark: {about: string, brief: string, otherHarm: boolean, failures: !RunFailures}}}
+ * @typedef {{name: string, mark: {about: string, brief: string, otherHarm: boolean,
+ *   failures: !RunFailures}}}
  */
 var ResultVariant;
 
@@ -354,7 +369,10 @@ HTMLTableElement.prototype.createTBody = function () {};
 /** @return {!DOMPoint} */
 DOMPoint.prototype.matrixTransform = function (matrix) {};
 
-/** @typedef {{file: string, anchor: string, page: string, title: string, written: boolean, text: string}} */
+/**
+ * @typedef {{file: string, anchor: string, page: string, title: string, written: boolean,
+ *   text: string}}
+ */
 var ManualSection;
 
 /** @type {!Array<!ManualSection>} The index that dev.anachron.teach.manual.Manual writes. */
@@ -389,17 +407,18 @@ var LogCell;
 var Timeout;
 
 /**
- * @typedef {{party: number, name: string, client: boolean, look: string, role: string, era: string, value: string,
- *   objects: !Array<string>, keys: number, badges: !Array<{kind: string, text: string}>,
- *   wrong: boolean, log: !Array<!LogCell>, timeout: ?Timeout, notes: !Array<string>}}
+ * @typedef {{party: number, name: string, client: boolean, look: string, role: string, era: string,
+ *   value: string, objects: !Array<string>, keys: number, badges: !Array<{kind: string,
+ *   text: string}>, wrong: boolean, log: !Array<!LogCell>, timeout: ?Timeout,
+ *   notes: !Array<string>}}
  */
 var PartyState;
 
 /**
  * A message at the playhead; it is told if it belongs to the story's step.
  *
- * @typedef {{row: number, from: number, to: number, name: string, share: number, phase: string, told: boolean,
- *   wrong: boolean}}
+ * @typedef {{row: number, from: number, to: number, name: string, share: number, phase: string,
+ *   told: boolean, wrong: boolean}}
  */
 var Flight;
 
@@ -409,20 +428,21 @@ var Side;
 /**
  * A size of cards, with the least gap between them and the most nodes that it is meant for.
  *
- * @typedef {{name: string, width: number, height: number, apart: number, clientWidth: number, clientHeight: number,
- *   most: number}}
+ * @typedef {{name: string, width: number, height: number, apart: number, clientWidth: number,
+ *   clientHeight: number, most: number}}
  */
 var CardSize;
 
 /**
- * @typedef {{nodes: !Array<number>, clients: !Array<number>, sides: !Array<!Side>, groups: !Array<string>,
- *   width: number, height: number}}
+ * @typedef {{nodes: !Array<number>, clients: !Array<number>, sides: !Array<!Side>,
+ *   groups: !Array<string>, width: number, height: number}}
  */
 var LayoutRequest;
 
 /**
- * @typedef {{width: number, height: number, size: !CardSize, sides: !Array<!Side>, cards: !Map<number, !Box>,
- *   walls: !Array<!Box>, frames: !Array<{name: string, box: !Box, title: !Box}>}}
+ * @typedef {{width: number, height: number, size: !CardSize, sides: !Array<!Side>,
+ *   cards: !Map<number, !Box>, walls: !Array<!Box>, frames: !Array<{name: string, box: !Box,
+ *   title: !Box}>}}
  */
 var ClusterLayout;
 
@@ -447,7 +467,8 @@ var ClusterTraffic;
 /**
  * An element as it shall be; its content is a text or further sketches.
  *
- * @typedef {{tag: string, key: string, attributes: !Object<string, ?>, content: (string|!Array<?>)}}
+ * @typedef {{tag: string, key: string, attributes: !Object<string, ?>,
+ *   content: (string|!Array<?>)}}
  */
 var Sketch;
 
@@ -463,15 +484,17 @@ var TakenAction;
  */
 var Plan;
 
-/** @typedef {{path: string, value: string, values: !Array<string>, meaning: string, main: boolean}} */
+/**
+ * @typedef {{path: string, value: string, values: !Array<string>, meaning: string, main: boolean}}
+ */
 var SettingChoice;
 
 /** @typedef {{yaml: string, hash: string, settings: !Array<!SettingChoice>, film: ?}} */
 var TakenRun;
 
 /**
- * @typedef {{kind: string, party: string, message: number, ends: boolean, label: string, node: string, summary: string,
- *   change: string}}
+ * @typedef {{kind: string, party: string, message: number, ends: boolean, label: string,
+ *   node: string, summary: string, change: string}}
  */
 var Offer;
 
@@ -487,9 +510,10 @@ var ChallengeResult;
 var TakenMoment;
 
 /**
- * @typedef {{name: string, title: string, task: string, hint: string, fromNanos: number, atMost: number,
- *   kinds: !Array<string>, text: string, words: !Object<string, string>,
- *   counterattacks: !Array<{settings: !Array<string>, actions: !Array<!TakenAction>, untilNanos: number}>}}
+ * @typedef {{name: string, title: string, task: string, hint: string, fromNanos: number,
+ *   atMost: number, kinds: !Array<string>, text: string, words: !Object<string, string>,
+ *   counterattacks: !Array<{settings: !Array<string>, actions: !Array<!TakenAction>,
+ *   untilNanos: number}>}}
  */
 var Challenge;
 
@@ -499,29 +523,33 @@ var IdleClusters;
 /**
  * What a lesson leaves in the picture, with the quorums by operation and the labels of versions.
  *
- * @typedef {{draws: !Array<string>, messages: !Object<string, string>, quorums: (!Object<number, !Array<string>>|undefined),
+ * @typedef {{draws: !Array<string>, messages: !Object<string, string>,
+ *   quorums: (!Object<number, !Array<string>>|undefined),
  *   versions: (!Object<string, string>|undefined)}}
  */
 var PlainPicture;
 
 /**
- * @typedef {{film: number, from: number, to: number, say: string, term: (string|undefined), context: (string|undefined),
- *   ask: (string|undefined), choices: (!Array<string>|undefined), answer: (string|undefined), chart: (number|undefined),
- *   plain: (!PlainPicture|undefined), points: (!Array<number>|undefined), ladder: (!Array<string>|undefined)}}
+ * @typedef {{film: number, from: number, to: number, say: string, term: (string|undefined),
+ *   context: (string|undefined), ask: (string|undefined), choices: (!Array<string>|undefined),
+ *   answer: (string|undefined), chart: (number|undefined), plain: (!PlainPicture|undefined),
+ *   points: (!Array<number>|undefined), ladder: (!Array<string>|undefined)}}
  */
 var LessonStep;
 
 /**
- * @typedef {{title: string, steps: !Array<!LessonStep>, summary: string, links: !Array<!Element>, moved: function(?),
- *   leave: ?function()}}
+ * @typedef {{title: string, steps: !Array<!LessonStep>, summary: string, links: !Array<!Element>,
+ *   moved: function(?), leave: ?function()}}
  */
 var LessonPlan;
 
 /**
- * What a browser keeps of a lesson. By question, round has the latest round's choice (null if the answer was shown without
- * one), and first whether the reader had chosen the right answer when it was first shown.
+ * What a browser keeps of a lesson. By question, round has the latest round's choice (null if the
+ * answer was shown without one), and first whether the reader had chosen the right answer when it
+ * was first shown.
  *
- * @typedef {{step: number, finished: boolean, round: !Object<string, ?string>, first: !Object<string, boolean>}}
+ * @typedef {{step: number, finished: boolean, round: !Object<string, ?string>,
+ *   first: !Object<string, boolean>}}
  */
 var StoredLesson;
 

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the commit that is built into a file; the build runs this source file as it is. The file is empty when there
- * is no git, or when the sources are no repository of their own.
+ * Writes the commit that is built into a file; the build runs this source file as it is. The file
+ * is empty when there is no git, or when the sources are no repository of their own.
  */
 class Commit {
     public static void main(String[] file) throws IOException, InterruptedException {

@@ -6,9 +6,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Makes an application with a Java of its own, for the system that this runs on. Arguments: the jar, and a folder. */
+/**
+ * Makes an application with a Java of its own, for the system that this runs on. Arguments: the
+ * jar, and a folder.
+ */
 class Image {
-    /** What {@code jdeps --print-module-deps} finds in the jar, the encodings of old files, and jars as folders. */
+    /**
+     * What {@code jdeps --print-module-deps} finds in the jar, the encodings of old files, and jars
+     * as folders.
+     */
     private static final String MODULES =
             "java.base,java.desktop,java.sql,jdk.management,jdk.charsets,jdk.zipfs";
 
@@ -18,7 +24,8 @@ class Image {
         Path input = Files.createDirectories(folder.resolve("input"));
         Files.copy(
                 Path.of(arguments[0]), input.resolve("anachron.jar"), StandardCopyOption.COPY_ATTRIBUTES);
-        // Not without native commands, as by default: the program starts runtime/bin/java for long commands.
+        // Not without native commands, as by default: the program starts runtime/bin/java for long
+        // commands.
         run(
                 Path.of(System.getProperty("java.home"), "bin", "jpackage").toString(),
                 "--type", "app-image", "--name", "anachron", "--dest", folder.toString(),

@@ -1,4 +1,5 @@
-// Draws films as clusters and measures the elements, without the geometry of the page's own scripts.
+// Draws films as clusters and measures the elements, without the geometry of the page's own
+// scripts.
 () => {
   const box = document.createElement('div');
   Anachron.stopPage();

@@ -1,6 +1,9 @@
 package dev.anachron;
 
-/** The one switch for all expected texts: {@code -Danachron.golden=rewrite}. Read the difference before you commit it. */
+/**
+ * The one switch for all expected texts: {@code -Danachron.golden=rewrite}. Read the difference
+ * before you commit it.
+ */
 public final class Golden {
     private Golden() {}
 

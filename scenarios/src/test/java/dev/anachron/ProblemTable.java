@@ -10,8 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * A table of bad inputs and of all that is said of each: {@code == TITLE}, then the input, then each problem
- * after {@code ! }. With {@code -Danachron.golden=rewrite} the problems are written anew, to be reviewed.
+ * A table of bad inputs and of all that is said of each: {@code == TITLE}, then the input, then
+ * each problem after {@code ! }. With {@code -Danachron.golden=rewrite} the problems are written
+ * anew, to be reviewed.
  */
 public final class ProblemTable {
     private final Path file;

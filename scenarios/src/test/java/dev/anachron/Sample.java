@@ -17,7 +17,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** With {@code -Danachron.sample}, as in {@code .ci/run}, long tests take a part of their cases, which {@code -Danachron.offset=N} selects. */
+/**
+ * With {@code -Danachron.sample}, as in {@code .ci/run}, long tests take a part of their cases,
+ * which {@code -Danachron.offset=N} selects.
+ */
 public final class Sample implements ExecutionCondition {
     private static final int ONE_IN = 32;
     private static final Pattern ROW = Pattern.compile("#(\\d+)]$");
@@ -30,7 +33,9 @@ public final class Sample implements ExecutionCondition {
         int value();
     }
 
-    /** The sample has every nth test of a class, by name. A class with fewer tests runs one of them. */
+    /**
+     * The sample has every nth test of a class, by name. A class with fewer tests runs one of them.
+     */
     @Target(ElementType.TYPE)
     @Retention(RetentionPolicy.RUNTIME)
     @ExtendWith(Sample.class)
@@ -65,12 +70,18 @@ public final class Sample implements ExecutionCondition {
                 .toList());
     }
 
-    /** Whether {@code -Danachron.exhaustive} asks for all cases of tests that otherwise always take a sample. */
+    /**
+     * Whether {@code -Danachron.exhaustive} asks for all cases of tests that otherwise always take
+     * a sample.
+     */
     public static boolean isExhaustive() {
         return Boolean.getBoolean("anachron.exhaustive");
     }
 
-    /** A sample also outside {@code .ci/run}, for tables that are too large for the README's test command. */
+    /**
+     * A sample also outside {@code .ci/run}, for tables that are too large for the README's test
+     * command.
+     */
     public static <T> List<T> unlessExhaustive(List<T> cases, int oneIn) {
         return IntStream.range(0, cases.size())
                 .filter(index -> isExhaustive() || takes(index, oneIn))
@@ -93,7 +104,10 @@ public final class Sample implements ExecutionCondition {
                 : ConditionEvaluationResult.disabled("not in the sample");
     }
 
-    /** A test with a sample of its rows always runs, since two samples with one offset could miss a row for ever. */
+    /**
+     * A test with a sample of its rows always runs, since two samples with one offset could miss a
+     * row for ever.
+     */
     private static boolean takesTest(Method test) {
         OneTestIn share = test.getDeclaringClass().getAnnotation(OneTestIn.class);
         if (share == null || test.isAnnotationPresent(OneRowIn.class)) {

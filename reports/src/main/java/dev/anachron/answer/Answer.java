@@ -14,10 +14,11 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The answer to a scenario's question, for the terminal and the page. {@link #of} takes the author's sentences if the
- * run confirms them, and otherwise derives sentences from the results.
+ * The answer to a scenario's question, for the terminal and the page. {@link #of} takes the
+ * author's sentences if the run confirms them, and otherwise derives sentences from the results.
  *
- * @param word {@code Yes.}, {@code No.}, {@code Not always.} or similar; empty if the sentence does not begin with one
+ * @param word {@code Yes.}, {@code No.}, {@code Not always.} or similar; empty if the sentence does
+ *     not begin with one
  * @param parts the sentence in pieces
  * @param more additional sentences, such as {@linkplain Warning caveats}; often empty
  */
@@ -32,14 +33,17 @@ public record Answer(String word, List<Part> parts, String more) {
     /**
      * A piece of a sentence.
      *
-     * @param role {@code wrong} for the extent of an error, {@code second} for a derived second sentence,
-     *     {@link #TABLE} for the facts of the table, otherwise empty
+     * @param role {@code wrong} for the extent of an error, {@code second} for a derived second
+     *     sentence, {@link #TABLE} for the facts of the table, otherwise empty
      */
     public record Part(String text, String role) {
         /** The role of sentences that only repeat the table, for readers who do not see it. */
         public static final String TABLE = "table";
 
-        /** The role of the answer to one of several questions, which gets a line of its own before the rest. */
+        /**
+         * The role of the answer to one of several questions, which gets a line of its own before
+         * the rest.
+         */
         public static final String LINE = "line";
     }
 
@@ -48,7 +52,10 @@ public record Answer(String word, List<Part> parts, String more) {
         return (word + " " + parts.stream().map(Part::text).collect(Collectors.joining())).strip();
     }
 
-    /** The answer without the parts that repeat the table above; empty if the table is the whole answer. */
+    /**
+     * The answer without the parts that repeat the table above; empty if the table is the whole
+     * answer.
+     */
     public String belowTable() {
         return textWithout(Part.TABLE);
     }
@@ -59,7 +66,10 @@ public record Answer(String word, List<Part> parts, String more) {
         return new Answer(word, kept, "").text();
     }
 
-    /** The answer of the scenario's author if the run confirms it; otherwise one derived from the runs. */
+    /**
+     * The answer of the scenario's author if the run confirms it; otherwise one derived from the
+     * runs.
+     */
     public static Answer of(Report report) {
         if (report.variants().isEmpty()) {
             return new Answer("", List.of(new Part("Nothing ran.", "")), "");
@@ -115,7 +125,8 @@ public record Answer(String word, List<Part> parts, String more) {
     }
 
     /**
-     * The word that opens a derived answer; usually empty. It is "Yes." only if the author claims that an error can happen and this run has that error, since one run proves no more than that.
+     * The word that opens a derived answer; usually empty. It is "Yes." only if the author claims
+     * that an error can happen and this run has that error, since one run proves no more than that.
      */
     private static String openingWord(Report report, VariantHeadline headline) {
 
@@ -132,8 +143,8 @@ public record Answer(String word, List<Part> parts, String more) {
     }
 
     /**
-     * Whether the author claims that something can happen, which a single run can prove. The format has no key for this: the
-     * question begins with {@code Can}, and the answer with {@code Yes.}
+     * Whether the author claims that something can happen, which a single run can prove. The format
+     * has no key for this: the question begins with {@code Can}, and the answer with {@code Yes.}
      */
     private static boolean claimsPossibility(Scenario scenario) {
         return scenario.question().toLowerCase(Locale.ROOT).startsWith("can ")

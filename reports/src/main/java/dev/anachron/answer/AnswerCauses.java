@@ -29,12 +29,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes the sentence of an answer that names the cause of one variant's result, such as "The decisive fault was …".
- * {@code shown} is the summary that chose the variant's subject and story.
+ * Writes the sentence of an answer that names the cause of one variant's result, such as "The
+ * decisive fault was …". {@code shown} is the summary that chose the variant's subject and story.
  */
 record AnswerCauses(Judged judged, VariantSummary shown) {
 
-    /** The claims of the finding's story, without those clock errors that the reruns do not blame. */
+    /**
+     * The claims of the finding's story, without those clock errors that the reruns do not blame.
+     */
     private Claims story(Finding finding, RerunSentences reruns) {
         List<Claim> claims = new Stories(judged).claims(finding);
         return new Claims(claims.stream()
@@ -43,7 +45,10 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
                 .toList());
     }
 
-    /** The cause from the story, or else the decisive faults; empty if the story is not about the variant's result. */
+    /**
+     * The cause from the story, or else the decisive faults; empty if the story is not about the
+     * variant's result.
+     */
     String text() {
         Finding finding = shown.explained();
         if (shown.subject().is(Overall.OUTCOME)

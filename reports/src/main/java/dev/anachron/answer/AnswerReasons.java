@@ -36,12 +36,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Explains the outage of a story in one sentence, for the answer. It tries these reasons in order: a bottleneck, an
- * overloaded node, an election timeout that is too short, and a failover.
+ * Explains the outage of a story in one sentence, for the answer. It tries these reasons in order:
+ * a bottleneck, an overloaded node, an election timeout that is too short, and a failover.
  */
 record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
 
-    /** The reason; empty if the story is about no wait, or none of the usual reasons explains it. */
+    /**
+     * The reason; empty if the story is about no wait, or none of the usual reasons explains it.
+     */
     Optional<String> sentence() {
         if (!(ShortAnswer.outcome(story.list()).orElse(null) instanceof Outage outage)
                 || new Claims(ShortAnswer.reasons(story.list())).has(CoordinationClaim.class)) {
@@ -60,7 +62,10 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                 .or(() -> failover(outage));
     }
 
-    /** Blames a growing queue. This needs no critical path, which is missing if no request of the wait was answered. */
+    /**
+     * Blames a growing queue. This needs no critical path, which is missing if no request of the
+     * wait was answered.
+     */
     private Optional<String> overload(Interval time) {
         if (!(isQueueGrowing() && judged.faults().isEmpty())) {
             return Optional.empty();
@@ -91,7 +96,10 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                 .anyMatch(part -> part.kind() == Kind.TIMER && 2 * part.nanos() > time.nanos());
     }
 
-    /** The time that a slow operation spent among the nodes, if that was most of it. A story omits a critical path that leads through other requests, as with batches. */
+    /**
+     * The time that a slow operation spent among the nodes, if that was most of it. A story omits a
+     * critical path that leads through other requests, as with batches.
+     */
     private Optional<TimeSpent> timeAmongNodes(Operation slow) {
         Dossier run = judged.dossier().part(slow);
         List<Part> parts = new ArrayList<>();
@@ -106,7 +114,10 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                 : Optional.empty();
     }
 
-    /** The resource that took most of an operation's time; empty if the operation mainly waited for timers. */
+    /**
+     * The resource that took most of an operation's time; empty if the operation mainly waited for
+     * timers.
+     */
     private Optional<String> bottleneck(TimeSpent spent) {
         Kind kind = spent.parts().stream()
                 .map(AnswerReasons::resource)
@@ -166,7 +177,10 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                         fault.type() == FaultType.DISK && fault.parties().contains(node));
     }
 
-    /** Blames an election timeout so short that candidates stood again before the replies could arrive. A granted vote shows that better than a refusal. */
+    /**
+     * Blames an election timeout so short that candidates stood again before the replies could
+     * arrive. A granted vote shows that better than a refusal.
+     */
     private Optional<String> shortElectionTimeout() {
         return lateReply(true).or(() -> lateReply(false));
     }
@@ -201,7 +215,10 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                 : Optional.empty();
     }
 
-    /** The wait for the first leader, or for the successor of a lost one, if that or the retry after it was most of the outage. */
+    /**
+     * The wait for the first leader, or for the successor of a lost one, if that or the retry after
+     * it was most of the outage.
+     */
     private Optional<String> failover(Outage outage) {
         Interval time = new Interval(outage.fromNanos(), outage.atNanos());
         ClusterTimeline timeline = judged.dossier().parts().stream()

@@ -13,7 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Builds the table of the attempts in a staged (scripted) election: who won or lost, who voted, and who refused and why. */
+/**
+ * Builds the table of the attempts in a staged (scripted) election: who won or lost, who voted, and
+ * who refused and why.
+ */
 record AttemptTable(Report report) {
     /** @param maxAttempts the limit for each variant; further attempts are only counted */
     Table table(int maxAttempts, List<String> notes) {

@@ -31,13 +31,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Fills the blanks in the answer that a scenario's author wrote with the values of this run. A sentence is used only if
- * every variant that it mentions has the set-up for which it was written, was really tested, and met its expectations.
- * The empty variant name means the scenario as written.
+ * Fills the blanks in the answer that a scenario's author wrote with the values of this run. A
+ * sentence is used only if every variant that it mentions has the set-up for which it was written,
+ * was really tested, and met its expectations. The empty variant name means the scenario as
+ * written.
  */
 public record AuthorTemplates(Report report) {
 
-    /** The sentences that are true for this run; none if the first is not, since the others follow it. */
+    /**
+     * The sentences that are true for this run; none if the first is not, since the others follow
+     * it.
+     */
     public static List<Part> of(Report report) {
         AuthorTemplates templates = new AuthorTemplates(report);
         List<Part> parts = new ArrayList<>();
@@ -54,7 +58,9 @@ public record AuthorTemplates(Report report) {
         return Collections.unmodifiableList(parts);
     }
 
-    /** Whether the scenario as written and each variant that the answer names have an expectation. */
+    /**
+     * Whether the scenario as written and each variant that the answer names have an expectation.
+     */
     static boolean areChecked(Report report) {
         AuthorTemplates templates = new AuthorTemplates(report);
         return Stream.concat(
@@ -91,7 +97,10 @@ public record AuthorTemplates(Report report) {
                 && runOf(variant).filter(AuthorTemplates::bearsOut).isPresent();
     }
 
-    /** Whether this run confirms the author's words: it met its expectations, and really tested them. */
+    /**
+     * Whether this run confirms the author's words: it met its expectations, and really tested
+     * them.
+     */
     public static boolean bearsOut(Judged judged) {
         return judged.met() && new Vacuity(judged).isRealTest();
     }
@@ -129,7 +138,10 @@ public record AuthorTemplates(Report report) {
                         subject.countsErrors() && measured.value() > 0 ? "wrong" : ""));
     }
 
-    /** Marks a percentile of latency as a lower bound if it falls on an unanswered request, as the tables do. */
+    /**
+     * Marks a percentile of latency as a lower bound if it falls on an unanswered request, as the
+     * tables do.
+     */
     private static Measured asInTables(Measured measured, Judged judged) {
         return ShownLatency.of(measured.measure(), judged.dossier())
                 .map(ShownLatency::value)

@@ -25,8 +25,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A kind of failure, such as stale reads or a broken promise, and whether one run had it. A page that repeats a variant
- * with other seeds counts these. The static methods list a run's failures and choose those to count.
+ * A kind of failure, such as stale reads or a broken promise, and whether one run had it. A page
+ * that repeats a variant with other seeds counts these. The static methods list a run's failures
+ * and choose those to count.
  *
  * @param subject what failed; the same for each seed
  * @param noun the promise or measure, in words
@@ -43,12 +44,18 @@ public record CountedFailure(Subject subject, String noun, String clause, State 
         UNDECIDED
     }
 
-    /** The promise whose violation explains this failure. Failures with the same promise are not listed twice. */
+    /**
+     * The promise whose violation explains this failure. Failures with the same promise are not
+     * listed twice.
+     */
     public Subject promise() {
         return subject.toldBy();
     }
 
-    /** Each promise, each count of errors, a long outage, and the expected bound of a subject that is a cost. */
+    /**
+     * Each promise, each count of errors, a long outage, and the expected bound of a subject that
+     * is a cost.
+     */
     public static List<CountedFailure> all(Judged judged, Subject subject) {
         List<CountedFailure> all = new ArrayList<>();
         judged.findings().forEach(finding -> all.add(ofPromise(judged, finding)));
@@ -76,7 +83,9 @@ public record CountedFailure(Subject subject, String noun, String clause, State 
         return Stream.concat(askedFailure.stream(), other.stream()).distinct().toList();
     }
 
-    /** The subjects of the failures to count: the variant's own, and the one that the page is about. */
+    /**
+     * The subjects of the failures to count: the variant's own, and the one that the page is about.
+     */
     public static List<Subject> asked(Judged judged, Report report, RunSummary summary) {
         Subject subject = summary.subject();
         List<Subject> countable =
@@ -101,7 +110,10 @@ public record CountedFailure(Subject subject, String noun, String clause, State 
         return subjects.stream().distinct().toList();
     }
 
-    /** The subject of a failure: its promise if that broke without any counted error, and otherwise the subject itself. */
+    /**
+     * The subject of a failure: its promise if that broke without any counted error, and otherwise
+     * the subject itself.
+     */
     private static Subject failureIn(Judged judged, Subject subject) {
         return ResultSentences.promise(judged, subject).map(Finding::subject).orElse(subject);
     }
@@ -135,7 +147,10 @@ public record CountedFailure(Subject subject, String noun, String clause, State 
                 Math.abs(errors.value()) > 0 ? State.FAILED : stateIfAbsent(judged, tested));
     }
 
-    /** The failure for an expected bound on a cost: a value on the worse side of the bound, even if the author expects that side. */
+    /**
+     * The failure for an expected bound on a cost: a value on the worse side of the bound, even if
+     * the author expects that side.
+     */
     private static Optional<CountedFailure> ofCost(Judged judged, Subject subject) {
         return judged.expectations().stream()
                 .filter(met -> met.expectation().subject().equals(subject)
@@ -168,7 +183,10 @@ public record CountedFailure(Subject subject, String noun, String clause, State 
         return new CountedFailure(measure, noun, clause, state);
     }
 
-    /** The state of a failure that did not happen. A run whose faults are known to have had no effect tests nothing. */
+    /**
+     * The state of a failure that did not happen. A run whose faults are known to have had no
+     * effect tests nothing.
+     */
     private static State stateIfAbsent(Judged judged, boolean tested) {
         return tested
                         && (!new Vacuity(judged).undisturbed()

@@ -21,14 +21,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Words what one setting of a comparison costs relative to another: "the median write took 40 ms, instead of 2 ms".
- * {@code answers} is the clause on the greatest loss of answered requests, and {@code latency} that on the greatest
- * slowdown. Each is empty if nothing is clearly worse.
+ * Words what one setting of a comparison costs relative to another: "the median write took 40 ms,
+ * instead of 2 ms". {@code answers} is the clause on the greatest loss of answered requests, and
+ * {@code latency} that on the greatest slowdown. Each is empty if nothing is clearly worse.
  */
 record Prices(String answers, String latency) {
     static final Prices NONE = new Prices("", "");
 
-    /** One cell of the table of requests, in the priced setting ({@code own}) and in the other one. */
+    /**
+     * One cell of the table of requests, in the priced setting ({@code own}) and in the other one.
+     */
     private record Compared(RequestColumn column, Row own, Row other) {
         double missing() {
             return column.in(other).value() - column.in(own).value();
@@ -94,7 +96,10 @@ record Prices(String answers, String latency) {
                 latency.map(compared -> compared.clause(table)).orElse(""));
     }
 
-    /** Whether two phases are compared. Without a shared fault, any two "during" phases match, and an undivided run matches every phase. */
+    /**
+     * Whether two phases are compared. Without a shared fault, any two "during" phases match, and
+     * an undivided run matches every phase.
+     */
     private static boolean correspond(Phase phase, Phase other, boolean shareFault) {
         return shareFault
                 ? phase.equals(other)

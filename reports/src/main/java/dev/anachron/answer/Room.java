@@ -5,7 +5,8 @@ import java.util.function.Predicate;
 /**
  * How much space the tables of a result may take, in the page or in a terminal.
  *
- * @param brief whether columns that say nothing are left out, and rows that are alike are printed once
+ * @param brief whether columns that say nothing are left out, and rows that are alike are printed
+ *     once
  * @param rows the greatest number of rows in a table
  * @param fits whether a table has room for all its columns
  */

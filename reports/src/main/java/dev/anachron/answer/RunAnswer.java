@@ -32,8 +32,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Derives the answer from a run's results, without the author's sentences. It describes the main variant, whose story
- * is told, and then the variant that differs most from it on the subject.
+ * Derives the answer from a run's results, without the author's sentences. It describes the main
+ * variant, whose story is told, and then the variant that differs most from it on the subject.
  */
 final class RunAnswer {
     private static final int ATTEMPTS_AT_MOST = 2;
@@ -108,7 +108,10 @@ final class RunAnswer {
                 isGood(outcome, shown));
     }
 
-    /** Whether the result is good, so that a harm or a price follows with "but". An error that is only smaller is not good, nor is an untested promise. */
+    /**
+     * Whether the result is good, so that a harm or a price follows with "but". An error that is
+     * only smaller is not good, nor is an untested promise.
+     */
     private boolean isGood(Outcome outcome, VariantSummary shown) {
         Subject subject = shown.subject();
         if (shown.status() != Status.UNKNOWN) {
@@ -121,7 +124,10 @@ final class RunAnswer {
                 : outcome.cost(subject) < mainOutcome.cost(subject);
     }
 
-    /** The clauses on a variant's result. Those on staged elections and on a script's steps come first. */
+    /**
+     * The clauses on a variant's result. Those on staged elections and on a script's steps come
+     * first.
+     */
     private List<String> resultClauses(Judged judged, VariantSummary shown, boolean isMain) {
         List<String> clauses = new ArrayList<>();
         boolean staged = shown.lead() == Lead.ATTEMPTS || shown.lead() == Lead.LAST_STEP;
@@ -141,7 +147,10 @@ final class RunAnswer {
         return clauses;
     }
 
-    /** Says that no read was stale or no write was lost, since a question without {@code about} may be about any harm. */
+    /**
+     * Says that no read was stale or no write was lost, since a question without {@code about} may
+     * be about any harm.
+     */
     private Optional<String> absentHarms() {
         return Stream.of(Measures.STALE_READS, Measures.LOST_WRITES)
                 .filter(harm -> report.variants().stream()
@@ -164,7 +173,10 @@ final class RunAnswer {
                 : List.of(winners.withVotes(), "in the other " + variantsWord + others);
     }
 
-    /** A variant's words as sentences. A cause, or a clause on an election, may begin with a node's name, which a capital would change. */
+    /**
+     * A variant's words as sentences. A cause, or a clause on an election, may begin with a node's
+     * name, which a capital would change.
+     */
     private List<String> sentences(Outcome outcome, VariantWords words) {
         Judged judged = judged(outcome);
         // An author's name for a variant, such as 'read-committed', may no longer describe it.

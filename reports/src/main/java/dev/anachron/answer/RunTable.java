@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /**
  * The tables with which every run and sweep ends, as texts for the terminal and the page.
  *
- * @param parts the steps of a script, the requests of each client group, and the outcome of each variant
+ * @param parts the steps of a script, the requests of each client group, and the outcome of each
+ *     variant
  * @param notes sentences on how to read them
  */
 public record RunTable(List<Table> parts, List<String> notes, Common common) {
@@ -35,7 +36,10 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
         parts = parts.stream().filter(table -> !table.rows().isEmpty()).toList();
     }
 
-    /** The tables of a run: those of a script's steps and of elections, if any, then the tables of requests and of variants. */
+    /**
+     * The tables of a run: those of a script's steps and of elections, if any, then the tables of
+     * requests and of variants.
+     */
     public static RunTable of(Report report, Room room) {
         List<String> notes = new ArrayList<>();
         int attempts = room.brief() ? ATTEMPTS_AT_MOST : room.rows();

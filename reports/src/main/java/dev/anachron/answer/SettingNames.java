@@ -10,7 +10,10 @@ import dev.anachron.report.text.Texts;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Names a setting (a variant with its varied values) in table columns and in sentences. A result with a single setting needs no name. */
+/**
+ * Names a setting (a variant with its varied values) in table columns and in sentences. A result
+ * with a single setting needs no name.
+ */
 final class SettingNames {
     private SettingNames() {}
 

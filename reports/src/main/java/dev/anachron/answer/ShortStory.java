@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A story shortened to its main steps: the fault, the cause and the harm, followed by the result of a rerun.
+ * A story shortened to its main steps: the fault, the cause and the harm, followed by the result of
+ * a rerun.
  *
  * @param heading the verdict; empty if the last step says the same
  * @param reruns the most telling result of a run without some faults; may be empty

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** Builds the table with the result of each step of a short script, and marks stale reads and lost writes in it. */
+/**
+ * Builds the table with the result of each step of a short script, and marks stale reads and lost
+ * writes in it.
+ */
 record StepTable(Report report) {
     /** @param brief whether steps that went alike are printed once */
     Table table(boolean brief, List<String> notes) {

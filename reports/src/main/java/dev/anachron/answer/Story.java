@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The explanation of a variant's result that the page and the terminal print: why a promise was violated, or why it
- * held.
+ * The explanation of a variant's result that the page and the terminal print: why a promise was
+ * violated, or why it held.
  *
  * @param title empty if there is nothing to tell
  * @param heading the finding in one line

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the sentences beside a sweep's table: the answer, the caveats, the settings that met their expectations, and
- * commands that repeat failing runs. They never guess a best setting or a cause.
+ * Writes the sentences beside a sweep's table: the answer, the caveats, the settings that met their
+ * expectations, and commands that repeat failing runs. They never guess a best setting or a cause.
  */
 public record SweepAnswer(Summary summary) {
     private static final int CAVEATS_AT_MOST = 4;
@@ -101,7 +101,10 @@ public record SweepAnswer(Summary summary) {
                         caveat.onlyIfAll());
     }
 
-    /** Names the settings whose runs met their expectations; empty if fewer than two settings have any. */
+    /**
+     * Names the settings whose runs met their expectations; empty if fewer than two settings have
+     * any.
+     */
     public Optional<String> meetingExpectations() {
         List<Tally> judged = summary.tallies().stream()
                 .filter(tally -> !tally.cell().expectations().isEmpty())
@@ -135,7 +138,10 @@ public record SweepAnswer(Summary summary) {
                         result.unmet().first().getFirst().replay()));
     }
 
-    /** A run for each promise that the table names as violated: that of the question first, and then the gravest. */
+    /**
+     * A run for each promise that the table names as violated: that of the question first, and then
+     * the gravest.
+     */
     public List<Replay> violations() {
         Map<Subject, Replay> replays = new LinkedHashMap<>();
         Subject asked = summary.tables().subject().toldBy();

@@ -27,9 +27,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Writes the answer of a sweep by describing a few of its settings: the failing or costliest one, or the ends of a
- * line, and a rival for contrast. A line is the settings that differ only in the value on the chart's axis. No cause is
- * named, since a sweep has no stories.
+ * Writes the answer of a sweep by describing a few of its settings: the failing or costliest one,
+ * or the ends of a line, and a rival for contrast. A line is the settings that differ only in the
+ * value on the chart's axis. No cause is named, since a sweep has no stories.
  */
 record SweepFacts(Summary summary) {
     /** A setting that beats another by a smaller share may owe that to its seeds. */
@@ -73,7 +73,10 @@ record SweepFacts(Summary summary) {
         return sentences.stream().map(Texts::sentence).collect(Collectors.joining(" "));
     }
 
-    /** The settings at both ends of a line, which an overload ends early. A setting in between is added if only it fails, or if it is clearly the best. */
+    /**
+     * The settings at both ends of a line, which an overload ends early. A setting in between is
+     * added if only it fails, or if it is clearly the best.
+     */
     private List<Outcome> notableOnLine(List<Outcome> line) {
         ToDoubleFunction<Outcome> cost =
                 outcome -> outcome.cost(summary.tables().subject());
@@ -93,7 +96,10 @@ record SweepFacts(Summary summary) {
                 : List.of(first, last);
     }
 
-    /** Whether two settings may be contrasted: variants at the same values or, without variants, settings at the same place on the axis. */
+    /**
+     * Whether two settings may be contrasted: variants at the same values or, without variants,
+     * settings at the same place on the axis.
+     */
     private boolean areRivals(Outcome outcome, Outcome other) {
         List<String> values = outcome.setting().values();
         return summary.table().namesVariants()
@@ -143,7 +149,10 @@ record SweepFacts(Summary summary) {
         return new VariantWords(resultClauses(outcome, subject), "", harm, prices, good);
     }
 
-    /** The clauses on a setting's result. The winners take the place of the number of elections, which also counts those before the first fault. */
+    /**
+     * The clauses on a setting's result. The winners take the place of the number of elections,
+     * which also counts those before the first fault.
+     */
     private List<String> resultClauses(Outcome outcome, Subject subject) {
         Tally tally = tally(outcome);
         String value = clause(outcome, subject)
@@ -190,7 +199,10 @@ record SweepFacts(Summary summary) {
                 + age.text();
     }
 
-    /** A suffix that says what a number is based on, such as "(mean of 20 runs)"; empty if it cannot be misread. */
+    /**
+     * A suffix that says what a number is based on, such as "(mean of 20 runs)"; empty if it cannot
+     * be misread.
+     */
     private String basis(Outcome outcome, Subject measure) {
         String runs = Counts.grouped(outcome.runs(), "run");
         long requests = tally(outcome).failures(Quantity.of(measure)).all();

@@ -6,7 +6,10 @@ import dev.anachron.subject.Subject;
 import java.util.List;
 import java.util.Map;
 
-/** Turns the keys that a sweep varies and the names of its measures into labels: {@code cluster.nodes} becomes "number of nodes". */
+/**
+ * Turns the keys that a sweep varies and the names of its measures into labels:
+ * {@code cluster.nodes} becomes "number of nodes".
+ */
 public final class SweepLabels {
     /** Patterns for a key whose dots are spaces, each with its label. The first match wins. */
     private static final List<Map.Entry<String, String>> PATHS = List.of(
@@ -32,7 +35,9 @@ public final class SweepLabels {
     public static String ofPath(String key) {
         // The dot of a number such as 0.5ms stays.
         String parts = key.replaceAll("(?<!\\d)\\.|\\.(?!\\d)", " ");
-        return PATHS.stream().filter(entry -> parts.matches(entry.getKey())).findFirst()
+        return PATHS.stream()
+                .filter(entry -> parts.matches(entry.getKey()))
+                .findFirst()
                 .map(entry -> parts.replaceFirst(entry.getKey(), entry.getValue()))
                 .orElse(parts)
                 .replace("of client *", "of all clients")

@@ -6,8 +6,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A finished table for the terminal or the page: rows of texts under headings. A first cell is empty if it equals the
- * one above.
+ * A finished table for the terminal or the page: rows of texts under headings. A first cell is
+ * empty if it equals the one above.
  *
  * @param texts the number of leading columns that say what a row is about
  */
@@ -38,7 +38,10 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
         }
     }
 
-    /** @param harm whether the cell shows stale reads, lost writes or a broken promise, and so should catch the eye */
+    /**
+     * @param harm whether the cell shows stale reads, lost writes or a broken promise, and so
+     *     should catch the eye
+     */
     public record Cell(String text, boolean harm) {
         public static final Cell EMPTY = of("");
 
@@ -54,7 +57,10 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
      */
     public record Marks(List<Kind> kinds, List<List<Integer>> harm) {}
 
-    /** The table without the columns that are empty in every row, and with each first cell only once in a run of rows. */
+    /**
+     * The table without the columns that are empty in every row, and with each first cell only once
+     * in a run of rows.
+     */
     public static Table of(List<Column> columns, List<List<Cell>> rows) {
         List<Integer> usedColumns = IntStream.range(0, columns.size())
                 .boxed()
@@ -91,7 +97,10 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
         return of(Stream.of(headings).map(Column::words).toList(), rows);
     }
 
-    /** Blanks each leading cell that, like all to its left, repeats the row above. The last of the {@code texts} columns is never blanked. */
+    /**
+     * Blanks each leading cell that, like all to its left, repeats the row above. The last of the
+     * {@code texts} columns is never blanked.
+     */
     Table withoutRepeats() {
         List<List<String>> textRows = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A leader that lost its role while no other node took over. The answer says so, because "0 leader changes" would sound
- * like a healthy run.
+ * A leader that lost its role while no other node took over. The answer says so, because "0 leader
+ * changes" would sound like a healthy run.
  *
  * @param crashed whether a crash ended its leadership; otherwise it stepped down
  */

@@ -49,7 +49,10 @@ public record VariantHeadline(String value, String what, String but, String styl
     private static final String WARNING = "warning";
     private static final String OPEN = "open";
 
-    /** The subjects that measure an amount, so that one addition of 50 must not read as 50 additions. */
+    /**
+     * The subjects that measure an amount, so that one addition of 50 must not read as 50
+     * additions.
+     */
     private static final List<Subject> SUMS =
             List.of(Measures.LOST_ADDITIONS, Measures.SURPLUS_ADDITIONS);
 
@@ -98,7 +101,10 @@ public record VariantHeadline(String value, String what, String but, String styl
         return of(judged, summary.variant(judged));
     }
 
-    /** The parts of {@link VariantWords} that a card has room for: the value, and the gravest other harm. */
+    /**
+     * The parts of {@link VariantWords} that a card has room for: the value, and the gravest other
+     * harm.
+     */
     private static VariantHeadline of(Judged judged, VariantSummary shown) {
         boolean unharmed = shown.subject().is(Overall.OUTCOME) && !shown.wrong();
         Subject subject = unharmed && LongestOutage.of(judged).isPresent()
@@ -145,7 +151,10 @@ public record VariantHeadline(String value, String what, String but, String styl
         return tested && new Vacuity(judged).isRealTest() ? GOOD : OPEN;
     }
 
-    /** A number with its noun and the failures that it leaves out, or else a clause. It has no style yet. */
+    /**
+     * A number with its noun and the failures that it leaves out, or else a clause. It has no style
+     * yet.
+     */
     private static VariantHeadline result(Judged judged, Subject subject) {
         double value = Findings.compared(judged, subject);
         Optional<Judged.Finding> promise = ResultSentences.promise(judged, subject);

@@ -23,23 +23,30 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Builds the table with a row for each variant or setting, and columns for promises and measures. A column that is
- * equal in all rows becomes part of a sentence below the table.
+ * Builds the table with a row for each variant or setting, and columns for promises and measures. A
+ * column that is equal in all rows becomes part of a sentence below the table.
  */
 final class VariantTable {
-    /** The most promises with a column each. Further violated ones share the column "also violated". */
+    /**
+     * The most promises with a column each. Further violated ones share the column "also violated".
+     */
     private static final int PROMISES_AT_MOST = 3;
 
     private final ResultTables tables;
     private final List<Outcome> outcomes;
     private final Map<Column, List<Cell>> differingColumns = new LinkedHashMap<>();
 
-    /** The promises that have the same verdict in every row, by the verdict's words, such as "Violated". */
+    /**
+     * The promises that have the same verdict in every row, by the verdict's words, such as
+     * "Violated".
+     */
     private final Map<Cell, List<String>> equalPromises = new LinkedHashMap<>();
 
     private final List<Cell> equalNumbers = new ArrayList<>();
 
-    /** The table with as many columns as the room has, after {@code addColumns} has added its own. */
+    /**
+     * The table with as many columns as the room has, after {@code addColumns} has added its own.
+     */
     static VariantTable fitting(ResultTables tables, Room room, Consumer<VariantTable> addColumns) {
         for (int maxPromises = PROMISES_AT_MOST; ; maxPromises--) {
             VariantTable table = new VariantTable(
@@ -83,7 +90,10 @@ final class VariantTable {
                 .anyMatch(outcome -> Math.abs(outcome.number(measure).value()) > 0);
     }
 
-    /** Whether the table of requests already shows the measure. It lacks the latency of a whole run if phases or clients divide its rows. */
+    /**
+     * Whether the table of requests already shows the measure. It lacks the latency of a whole run
+     * if phases or clients divide its rows.
+     */
     private boolean isInRequestTable(Subject measure) {
         List<Row> rows = tables.requests().rows();
         // Without a question, the phases say more about the median than the whole run does.

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Joins the parts of a variant's result into sentences, in the same order for runs, cards and sweeps: value, cause,
- * other harm, extra costs. Empty parts are left out.
+ * Joins the parts of a variant's result into sentences, in the same order for runs, cards and
+ * sweeps: value, cause, other harm, extra costs. Empty parts are left out.
  *
  * @param value a clause on the subject, or several on a script or an election
  * @param cause whole sentences
@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  */
 record VariantWords(List<String> value, String cause, String harm, Prices prices, boolean good) {
     /**
-     * The gravest harm that the clause on the subject does not already report. An outage is skipped if the prices
-     * mention missing answers.
+     * The gravest harm that the clause on the subject does not already report. An outage is skipped
+     * if the prices mention missing answers.
      *
      * @param harms the gravest first
      */

@@ -42,8 +42,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the story of a variant that kept its promise. Its steps name the rule that a node followed here but not in the
- * main variant, which broke the promise, and what operations had to wait for.
+ * Writes the story of a variant that kept its promise. Its steps name the rule that a node followed
+ * here but not in the main variant, which broke the promise, and what operations had to wait for.
  */
 public final class WhyItHeld {
 
@@ -64,8 +64,8 @@ public final class WhyItHeld {
     }
 
     /**
-     * Chooses the promise that the story is about: the one that another variant broke, or else one of the scenario's.
-     * A tested promise comes before an untested one.
+     * Chooses the promise that the story is about: the one that another variant broke, or else one
+     * of the scenario's. A tested promise comes before an untested one.
      */
     public static Optional<Finding> kept(Judged judged, Report report) {
         return Stream.of(
@@ -120,7 +120,9 @@ public final class WhyItHeld {
                 || violation == Violation.Plain.MISSING_MONEY;
     }
 
-    /** The kept promise, or the number of errors if these are what went wrong in the other variant. */
+    /**
+     * The kept promise, or the number of errors if these are what went wrong in the other variant.
+     */
     private String heading(Finding kept, VariantHeadline headline) {
         Subject broken =
                 mainFailure == null ? Subject.NONE : mainFailure.finding().subject();
@@ -190,7 +192,10 @@ public final class WhyItHeld {
         steps.add(new Evidence(operation.id(), endNanos, text, parties));
     }
 
-    /** How the node says it found its answer, as " from …"; empty if it gave no account, or only a list of the replicas' versions. */
+    /**
+     * How the node says it found its answer, as " from …"; empty if it gave no account, or only a
+     * list of the replicas' versions.
+     */
     private String answerSource(Operation read) {
         Fact.Served served = Exchange.of(read, judged.trace()).account();
         return served == null || !served.heard().isEmpty()

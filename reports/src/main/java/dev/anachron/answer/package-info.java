@@ -1,4 +1,7 @@
-/** The table, the answer and the story of a run in words, which terminal and page share. It only reads the {@code RunSummary}. */
+/**
+ * The table, the answer and the story of a run in words, which terminal and page share. It only
+ * reads the {@code RunSummary}.
+ */
 @NullMarked
 package dev.anachron.answer;
 

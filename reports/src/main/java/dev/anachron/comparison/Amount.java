@@ -6,8 +6,8 @@ import dev.anachron.check.words.MeasureSentences;
 import java.io.Serializable;
 
 /**
- * A number in a table, with its unit. It may be missing or only a lower bound, and formats itself for cells and
- * sentences.
+ * A number in a table, with its unit. It may be missing or only a lower bound, and formats itself
+ * for cells and sentences.
  *
  * @param value NaN if there is none
  * @param low the lower end of the 95 % interval of a mean of runs; NaN for any other number
@@ -16,7 +16,10 @@ public record Amount(double value, String unit, Mark mark, double low, double hi
         implements Serializable {
     public static final Amount NONE = of(Double.NaN, "");
 
-    /** A percentile that falls on a refusal has no value, since the time until a refusal is no latency. */
+    /**
+     * A percentile that falls on a refusal has no value, since the time until a refusal is no
+     * latency.
+     */
     public static final Amount REFUSED = NONE.marked(Mark.REFUSED);
 
     /** What a reader must know besides the value. */

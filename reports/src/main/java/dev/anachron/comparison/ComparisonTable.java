@@ -20,14 +20,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The numbers of the table of requests: a {@link Row} for each setting, client group and phase, sorted by phase and
- * then by setting. It also names its phases and settings, and counts the requests that the rows leave out.
+ * The numbers of the table of requests: a {@link Row} for each setting, client group and phase,
+ * sorted by phase and then by setting. It also names its phases and settings, and counts the
+ * requests that the rows leave out.
  *
- * @param varied the words for each varied value, such as {@code read quorum}; the one on the axis is the last
+ * @param varied the words for each varied value, such as {@code read quorum}; the one on the axis
+ *     is the last
  * @param faults the noun for what divides the runs, such as {@code partition} or {@code faults}
  * @param writes the noun for a writing request: "write" or "transaction"
- * @param namesVariants whether a setting's name includes its variant: there are several, or nothing is varied
- * @param pooled whether the requests of all seeds are pooled; a stored sweep may have only the means of its runs
+ * @param namesVariants whether a setting's name includes its variant: there are several, or nothing
+ *     is varied
+ * @param pooled whether the requests of all seeds are pooled; a stored sweep may have only the
+ *     means of its runs
  */
 public record ComparisonTable(
         List<String> varied,
@@ -80,7 +84,10 @@ public record ComparisonTable(
                 true);
     }
 
-    /** The phases that have a block of rows. The undivided row of a variant without faults joins each "during" block instead. */
+    /**
+     * The phases that have a block of rows. The undivided row of a variant without faults joins
+     * each "during" block instead.
+     */
     public List<Phase> phases() {
         boolean during = rows.stream().anyMatch(row -> row.phase().isDuring());
         return rows.stream()
@@ -153,7 +160,10 @@ public record ComparisonTable(
                 .collect(Collectors.joining(", "));
     }
 
-    /** The table in which variants with the same numbers share their rows, as {@code prefix = eventual}. */
+    /**
+     * The table in which variants with the same numbers share their rows, as
+     * {@code prefix = eventual}.
+     */
     public ComparisonTable distinct() {
         Map<List<Row>, List<Setting>> same = new LinkedHashMap<>();
         Grouping.by(rows.stream(), Row::setting)

@@ -15,20 +15,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Chooses the faults that divide a variant's run into the phases before, during and after. The choice depends only on
- * the scenario, never on a run. Faults that all variants share are preferred, so that their phases can be compared.
+ * Chooses the faults that divide a variant's run into the phases before, during and after. The
+ * choice depends only on the scenario, never on a run. Faults that all variants share are
+ * preferred, so that their phases can be compared.
  */
 final class DividingFaults {
     private static final int NAMED_AT_MOST = 3;
 
-    /** The first fiftieth of a run is for its set-up, such as a timer that decides the first election. */
+    /**
+     * The first fiftieth of a run is for its set-up, such as a timer that decides the first
+     * election.
+     */
     private static final int SET_UP_ONE_IN = 50;
 
     private DividingFaults() {}
 
     /**
-     * The faults of each phase {@code DURING}, in the order of time. A control (a variant without faults) gets those of
-     * another variant.
+     * The faults of each phase {@code DURING}, in the order of time. A control (a variant without
+     * faults) gets those of another variant.
      *
      * @param rivals all variants of the scenario, even if they do not run
      */
@@ -54,7 +58,10 @@ final class DividingFaults {
         return namedPhases(shared.isEmpty() ? ownFaults : shared, hasRandomFaults);
     }
 
-    /** The faults that may divide the run, by time. One that covers all requests, or ends before them, is part of the set-up instead. */
+    /**
+     * The faults that may divide the run, by time. One that covers all requests, or ends before
+     * them, is part of the set-up instead.
+     */
     private static List<PlannedFault> candidates(Setup setup) {
         Interval window = setup.measuring().window().within(new Interval(0, setup.durationNanos()));
         long startNanos = Math.max(window.fromNanos(), setup.durationNanos() / SET_UP_ONE_IN);
@@ -68,7 +75,10 @@ final class DividingFaults {
                 .toList();
     }
 
-    /** Whether a fault of this type begins at this time. Strength and targets may differ, as they often do between variants. */
+    /**
+     * Whether a fault of this type begins at this time. Strength and targets may differ, as they
+     * often do between variants.
+     */
     private static boolean has(List<PlannedFault> faults, PlannedFault wanted) {
         return faults.stream()
                 .anyMatch(fault -> fault.atNanos() == wanted.atNanos()
@@ -110,7 +120,10 @@ final class DividingFaults {
         return groups;
     }
 
-    /** The name of a group of overlapping faults. A restart or the like is not named, since it only ends another fault. */
+    /**
+     * The name of a group of overlapping faults. A restart or the like is not named, since it only
+     * ends another fault.
+     */
     private static String noun(List<PlannedFault> group) {
         List<String> nouns = group.stream()
                 .filter(fault -> lasts(fault) || group.size() == 1)

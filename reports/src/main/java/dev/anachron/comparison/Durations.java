@@ -8,8 +8,9 @@ import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * The latencies or ages of one run as a histogram (HdrHistogram's buckets), so that a sweep can pool many runs in
- * little memory. A percentile is wrong by at most {@link #ERROR} of its value, and one microsecond.
+ * The latencies or ages of one run as a histogram (HdrHistogram's buckets), so that a sweep can
+ * pool many runs in little memory. A percentile is wrong by at most {@link #ERROR} of its value,
+ * and one microsecond.
  *
  * @param counts the number of durations in each bucket, keyed by its lower end in microseconds
  * @param maxNanos the exact maximum
@@ -65,7 +66,10 @@ public record Durations(SortedMap<Long, Long> counts, long maxNanos, List<Long> 
             return maxNanos;
         }
 
-        /** The duration with this rank, from 1. In the last bucket it is the maximum, so that a timeout is exact. */
+        /**
+         * The duration with this rank, from 1. In the last bucket it is the maximum, so that a
+         * timeout is exact.
+         */
         long nanosAt(long rank) {
             if (!exactNanos.isEmpty()) {
                 return exactNanos.get((int) rank - 1);

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one setting over all its runs: verdicts, measures, harms and the longest outage. It is a row of the
- * table of variants, and answers compare settings by its {@link #cost}.
+ * The results of one setting over all its runs: verdicts, measures, harms and the longest outage.
+ * It is a row of the table of variants, and answers compare settings by its {@link #cost}.
  *
  * @param runs the runs that finished
  * @param numbers by measure; a count of errors is the sum of all runs
@@ -44,7 +44,10 @@ public record Outcome(
         Map<Subject, Amount> numbers,
         List<Subject> harms,
         @Nullable Unserved outage) {
-    /** The measures that the table has if they are above zero, besides those of the question and of harms. */
+    /**
+     * The measures that the table has if they are above zero, besides those of the question and of
+     * harms.
+     */
     public static final List<Subject> USUAL = List.of(
             Measures.LOST_WRITES, Measures.LOST_UPDATES, Measures.ABORTS, Measures.LEADER_CHANGES);
 
@@ -120,7 +123,10 @@ public record Outcome(
                                         : Amount.Mark.EXACT));
     }
 
-    /** The run's longest outage; null if that means nothing, as for clients that queue for a lock or for a few scripted steps. */
+    /**
+     * The run's longest outage; null if that means nothing, as for clients that queue for a lock or
+     * for a few scripted steps.
+     */
     public static @Nullable Unserved outage(Judged judged) {
         Optional<LongestOutage> reported = LongestOutage.of(judged);
         boolean atLeast = reported.map(LongestOutage::atLeast)
@@ -138,13 +144,19 @@ public record Outcome(
                         .orElse(Unserved.NONE);
     }
 
-    /** {@code (reads of c1)} after a space; empty unless the measure is the longest outage, and there was one. */
+    /**
+     * {@code (reads of c1)} after a space; empty unless the measure is the longest outage, and
+     * there was one.
+     */
     public static String whose(Judged judged, Subject measure) {
         Unserved outage = measure.is(Measures.OUTAGE) ? outage(judged) : null;
         return outage == null ? "" : outage.whose();
     }
 
-    /** The harms of this setting. An outage is left out if the other setting had about as long a one. */
+    /**
+     * The harms of this setting. An outage is left out if the other setting had about as long a
+     * one.
+     */
     public List<Subject> harmsBeyond(Outcome other) {
         double limit = Findings.CLEARLY_WORSE * other.number(Measures.OUTAGE).value();
         boolean shared = !equals(other) && number(Measures.OUTAGE).value() <= limit;
@@ -160,7 +172,10 @@ public record Outcome(
                 : " in " + Digits.grouped(count) + " of " + Digits.grouped(runs) + unit;
     }
 
-    /** The value of a measure. For the outage this is the longest one, unless several runs have a mean for it. */
+    /**
+     * The value of a measure. For the outage this is the longest one, unless several runs have a
+     * mean for it.
+     */
     public Amount number(Subject measure) {
         Amount number = numbers.getOrDefault(measure, Amount.NONE);
         return measure.is(Measures.OUTAGE) && outage != null && !isMean(measure)

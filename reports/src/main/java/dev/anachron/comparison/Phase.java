@@ -7,7 +7,8 @@ import java.io.Serializable;
 /**
  * The part of a run to which a request belongs: before, during or after the faults.
  *
- * @param fault the noun for the fault of a phase {@code DURING}; empty if it has all faults of the run
+ * @param fault the noun for the fault of a phase {@code DURING}; empty if it has all faults of the
+ *     run
  */
 public record Phase(Part part, String fault) implements Serializable {
     /** The only phase of a run that no fault divides. */

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Assigns the requests of one run to the phases before, during and after its faults, from the times at which these were really active. */
+/**
+ * Assigns the requests of one run to the phases before, during and after its faults, from the times
+ * at which these were really active.
+ */
 public final class Phases {
     /** The union of the times in which the faults of each phase were active. */
     private final Map<Phase, List<Interval>> activeTimes = new LinkedHashMap<>();
@@ -62,7 +65,10 @@ public final class Phases {
                         .flatMap(strike -> times(strike, DividingFaults.lasts(fault), judged));
     }
 
-    /** A fault that is over at once, such as a rolling restart, is active while it keeps a node down. */
+    /**
+     * A fault that is over at once, such as a rolling restart, is active while it keeps a node
+     * down.
+     */
     private static Stream<Interval> times(FaultReport strike, boolean lasts, Judged judged) {
         if (lasts) {
             boolean healed = strike.untilNanos() < judged.run().simulatedNanos();
@@ -76,7 +82,10 @@ public final class Phases {
                         .map(stop -> new Interval(stop.fromNanos(), stop.toNanos())));
     }
 
-    /** The phase of a request that waited for this time. Any overlap with a fault counts as "during", to keep the healthy phases clean. */
+    /**
+     * The phase of a request that waited for this time. Any overlap with a fault counts as
+     * "during", to keep the healthy phases clean.
+     */
     Phase of(long fromNanos, long untilNanos) {
         for (Map.Entry<Phase, List<Interval>> phase : activeTimes.entrySet()) {
             List<Interval> times = phase.getValue();
@@ -104,7 +113,9 @@ public final class Phases {
                 .filter(answer -> row.phase().equals(Phase.ALL) || row.phase().equals(of(answer)));
     }
 
-    /** The reads, the writes and the lock requests of some clients, as the table tells them apart. */
+    /**
+     * The reads, the writes and the lock requests of some clients, as the table tells them apart.
+     */
     Stream<RequestAccount> accounts(String clients) {
         return Stream.concat(
                 Stream.of(

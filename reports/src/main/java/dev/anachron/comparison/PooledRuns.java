@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Adds up the {@link RunCounts} of one setting's runs into rows of the table of requests. Its memory does not grow with the number of runs. */
+/**
+ * Adds up the {@link RunCounts} of one setting's runs into rows of the table of requests. Its
+ * memory does not grow with the number of runs.
+ */
 public final class PooledRuns {
     private final Map<String, Map<Phase, Sums>> byClients = new LinkedHashMap<>();
     private final Set<FaultType> faults = EnumSet.noneOf(FaultType.class);
@@ -48,7 +51,10 @@ public final class PooledRuns {
         }
     }
 
-    /** A percentile of latency or the share of stale reads, of all requests together. Other measures cannot be pooled. */
+    /**
+     * A percentile of latency or the share of stale reads, of all requests together. Other measures
+     * cannot be pooled.
+     */
     public Optional<Amount> number(Subject measure) {
         Optional<Sums> sums =
                 Optional.ofNullable(wholeRuns.get(SelectedMeasure.clientsOf(measure.key())));
@@ -102,7 +108,10 @@ public final class PooledRuns {
                     Quantiles.exists(99, (double) count) ? at(99) : Amount.NONE);
         }
 
-        /** The latency at a percentile. Answers rank first, then refusals, then unanswered requests, which never appear faster than an answer. */
+        /**
+         * The latency at a percentile. Answers rank first, then refusals, then unanswered requests,
+         * which never appear faster than an answer.
+         */
         Amount at(double percentile) {
             long rank = rank(percentile, count);
             long unansweredRank = rank - (count - unanswered.count());

@@ -20,9 +20,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides which clients share a row in tables and charts: {@code ALL} of them, those of one group, those of one region,
- * or {@code NONE}. Clients that differ in consistency level or region are kept apart, and so are groups that a fault
- * treats differently. Smaller differences get their own rows only if these are few.
+ * Decides which clients share a row in tables and charts: {@code ALL} of them, those of one group,
+ * those of one region, or {@code NONE}. Clients that differ in consistency level or region are kept
+ * apart, and so are groups that a fault treats differently. Smaller differences get their own rows
+ * only if these are few.
  */
 public enum Pooling {
     ALL,
@@ -79,7 +80,10 @@ public enum Pooling {
                 && (this != ALL || !mergesComparedGroups(setup));
     }
 
-    /** Whether a single row would hide a comparison: of exactly two groups with the same kind of request, or of clients that ask different nodes. */
+    /**
+     * Whether a single row would hide a comparison: of exactly two groups with the same kind of
+     * request, or of clients that ask different nodes.
+     */
     private static boolean mergesComparedGroups(Setup setup) {
         Map<String, List<ClientPlan>> groups = GROUPS.members(setup);
         if (groups.size() == 2) {
@@ -110,7 +114,10 @@ public enum Pooling {
                         .allMatch(row -> areAlike(row, setup, Pooling::levelAndRegion));
     }
 
-    /** Whether the row's name selects all its clients. That fails for a region if a client or group has the same name. */
+    /**
+     * Whether the row's name selects all its clients. That fails for a region if a client or group
+     * has the same name.
+     */
     private static boolean isNamed(Map.Entry<String, List<ClientPlan>> row, Setup setup) {
         Predicate<NodeId> meant = setup.measuring().clients(row.getKey());
         return !row.getKey().isEmpty()
@@ -133,7 +140,10 @@ public enum Pooling {
                 .map(HashSet::new);
     }
 
-    /** Whether each row is on one side of a fault, or is a single group made by {@code count}, which may span sides. */
+    /**
+     * Whether each row is on one side of a fault, or is a single group made by {@code count}, which
+     * may span sides.
+     */
     private static boolean keepsGroupsApart(
             Collection<List<ClientPlan>> rows, Set<String> side, Setup setup) {
         Function<ClientPlan, String> group = GROUPS.rowOf(setup);
@@ -150,7 +160,10 @@ public enum Pooling {
         return values.distinct().count() <= 1;
     }
 
-    /** Whether all readers have the same traits, and all writers. Readers and writers are not compared, since they share no column. */
+    /**
+     * Whether all readers have the same traits, and all writers. Readers and writers are not
+     * compared, since they share no column.
+     */
     private static boolean areAlike(
             List<ClientPlan> clients,
             Setup setup,
@@ -171,7 +184,9 @@ public enum Pooling {
         return !settings.has("reads") || settings.share("reads") != (reads ? 0 : 1);
     }
 
-    /** The name of its group for each client that a {@code count} made, which numbers them from 1. */
+    /**
+     * The name of its group for each client that a {@code count} made, which numbers them from 1.
+     */
     private static Map<NodeId, String> countedClients(Setup setup) {
         Map<NodeId, String> groups = new HashMap<>();
         setup.measuring().groups().forEach((name, members) -> {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A column of the table of requests, such as the median of reads. It gives its heading and cells, and decides whether
- * it is worth showing and whether two cells clearly differ.
+ * A column of the table of requests, such as the median of reads. It gives its heading and cells,
+ * and decides whether it is worth showing and whether two cells clearly differ.
  */
 public record RequestColumn(OperationKind kind, Statistic statistic) {
     /** All columns in the order of the table. Transactions take the place of writes. */
@@ -27,7 +27,10 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
     /** Shares that differ by fewer percentage points are alike. */
     public static final double CLEAR_POINTS = 5;
 
-    /** The factor by which two p99s or maxima clearly differ. Few requests decide them, so they vary more than medians. */
+    /**
+     * The factor by which two p99s or maxima clearly differ. Few requests decide them, so they vary
+     * more than medians.
+     */
     private static final double CLEAR_IN_TAIL = 3;
 
     /** A p99 above this multiple of its median shows a tail. */

@@ -28,8 +28,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The numbers of a run or sweep: the table of requests, and an {@link Outcome} for each setting. It also chooses the
- * columns and promises to show, and the setting to contrast with another. A run is treated as a sweep with one seed.
+ * The numbers of a run or sweep: the table of requests, and an {@link Outcome} for each setting. It
+ * also chooses the columns and promises to show, and the setting to contrast with another. A run is
+ * treated as a sweep with one seed.
  *
  * @param outcomes one for each setting
  * @param asked the measures and promises that the question is about, its subject first
@@ -40,7 +41,10 @@ public record ResultTables(
     private static final Function<Report, ResultTables> TABLES_OF_REPORT =
             ResultTables::ofAllVariants;
 
-    /** The measures to show for a probe (many repeated trials). It keeps only its first few requests, so it has no table of them. */
+    /**
+     * The measures to show for a probe (many repeated trials). It keeps only its first few
+     * requests, so it has no table of them.
+     */
     private static final List<Subject> PROBE_MEASURES = List.of(
             Measures.STALE_READS,
             Measures.READ_P50,
@@ -115,7 +119,10 @@ public record ResultTables(
         return new Setting(index, variants.get(index).variant().name(), List.of());
     }
 
-    /** The subjects to show, the main one first. Availability, a mean over clients, is added only if a variant has an expectation for it. */
+    /**
+     * The subjects to show, the main one first. Availability, a mean over clients, is added only if
+     * a variant has an expectation for it.
+     */
     private static List<Subject> asked(Report report) {
         return Stream.of(
                         Stream.of(ComparedSubject.of(report)),
@@ -132,7 +139,10 @@ public record ResultTables(
                 .toList();
     }
 
-    /** The columns of the table of requests. A brief table, and the dot plot, leave out those that say nothing. */
+    /**
+     * The columns of the table of requests. A brief table, and the dot plot, leave out those that
+     * say nothing.
+     */
     public List<RequestColumn> columns(boolean brief) {
         List<Row> rows = requests.distinct().rows();
         return RequestColumn.ALL.stream()
@@ -198,8 +208,8 @@ public record ResultTables(
     }
 
     /**
-     * The candidate to compare with {@code first}: the best on the subject, or the worst if {@code first} beats them
-     * all. In a tie, the earliest without grave harm wins.
+     * The candidate to compare with {@code first}: the best on the subject, or the worst if
+     * {@code first} beats them all. In a tie, the earliest without grave harm wins.
      */
     public Optional<Outcome> contrast(List<Outcome> candidates, Outcome first) {
         List<Outcome> others = candidates.stream()

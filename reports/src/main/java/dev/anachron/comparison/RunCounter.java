@@ -25,7 +25,9 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Counts the requests of one run by client group and phase, and returns them as {@link RunCounts}. */
+/**
+ * Counts the requests of one run by client group and phase, and returns them as {@link RunCounts}.
+ */
 final class RunCounter {
     private final Dossier run;
     private final Phases phases;
@@ -37,7 +39,10 @@ final class RunCounter {
         this.exact = exact;
     }
 
-    /** The counts for these rows; none if the run kept only an excerpt of its requests, which would mislead. */
+    /**
+     * The counts for these rows; none if the run kept only an excerpt of its requests, which would
+     * mislead.
+     */
     RunCounts count(List<String> clients) {
         return new RunCounts(
                 run.isExcerpt()

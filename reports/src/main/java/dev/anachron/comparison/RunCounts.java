@@ -27,7 +27,8 @@ public record RunCounts(
      * @param clients a client, group or region; empty for all
      * @param judgedReads the reads of which it is known whether they were stale
      * @param staleness of the stale ones
-     * @param lostWrites the lost writes that were acknowledged in this phase, even before the measuring window
+     * @param lostWrites the lost writes that were acknowledged in this phase, even before the
+     *     measuring window
      */
     public record InPhase(
             String clients,

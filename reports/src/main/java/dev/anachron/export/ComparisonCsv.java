@@ -16,7 +16,10 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** {@code table.csv}: the {@link ComparisonTable} of a sweep with plain numbers, whose units are in the headings. */
+/**
+ * {@code table.csv}: the {@link ComparisonTable} of a sweep with plain numbers, whose units are in
+ * the headings.
+ */
 public final class ComparisonCsv {
     private static final int DECIMALS = 3;
 

@@ -21,7 +21,10 @@ public final class Csv {
         return text.matches("(?s)\\s*[-=+@].*") ? "'" + text : text;
     }
 
-    /** Protects a name as {@link #text} does, and also keeps a spreadsheet from reading {@code 3-2} as a date, or {@code 007} as a number. */
+    /**
+     * Protects a name as {@link #text} does, and also keeps a spreadsheet from reading {@code 3-2}
+     * as a date, or {@code 007} as a number.
+     */
     public static String name(String name) {
         return name.matches("\\d+([-/:eE]\\d+)+|0\\d+") ? "'" + name : text(name);
     }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes one operation per line (RFC 4180) after a line of names. Unknown values are empty. Times are nanoseconds from the start of the run. */
+/**
+ * Writes one operation per line (RFC 4180) after a line of names. Unknown values are empty. Times
+ * are nanoseconds from the start of the run.
+ */
 final class OperationsCsv {
     private static final String NAMES =
             "id,client,process,f,key,argument,invokedNanos,returnedNanos,"

@@ -2,7 +2,10 @@ package dev.anachron.export;
 
 import dev.anachron.history.Operation;
 
-/** Formats one read or write as a line of {@link PlumeText}, in which objects and processes are numbers. */
+/**
+ * Formats one read or write as a line of {@link PlumeText}, in which objects and processes are
+ * numbers.
+ */
 record PlumeLines(Ranks<String> keys, Ranks<Integer> sessions) {
     private static final int ABORTED = -1;
 

@@ -32,7 +32,10 @@ final class ShivizLog {
 
     private final Map<String, Integer> hosts = new LinkedHashMap<>();
     private final List<int[]> clocks = new ArrayList<>();
-    /** For each message, the clock of its sender. If a message is lost, a copy of it may still arrive. */
+    /**
+     * For each message, the clock of its sender. If a message is lost, a copy of it may still
+     * arrive.
+     */
     private final Map<Long, int[]> sent = new HashMap<>();
 
     private final Writer out;

@@ -20,7 +20,9 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/** A tidy table of a sweep: a row for each run, and a column for each setting, measure and promise. */
+/**
+ * A tidy table of a sweep: a row for each run, and a column for each setting, measure and promise.
+ */
 public final class SweepCsv {
     private record Column(String heading, BiFunction<Cell, RunLine, String> value) {}
 

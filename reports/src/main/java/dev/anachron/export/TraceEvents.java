@@ -190,7 +190,10 @@ final class TraceEvents {
         put(json);
     }
 
-    /** @param phase Chrome's code: X is a slice, i an instant, C a counter, b and e bound a fault, s and f bound an arrow */
+    /**
+     * @param phase Chrome's code: X is a slice, i an instant, C a counter, b and e bound a fault, s
+     *     and f bound an arrow
+     */
     private static JsonObject jsonEvent(String phase, int process, int thread, long atNanos) {
         JsonObject json = new JsonObject();
         json.put("ph", phase).put("pid", process).put("tid", thread).put("ts", micros(atNanos));

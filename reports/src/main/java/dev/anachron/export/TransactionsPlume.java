@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Writes transactions in the format of {@link PlumeText}. A write's id replaces its value, which must be unique. A read of a list gives its last item. */
+/**
+ * Writes transactions in the format of {@link PlumeText}. A write's id replaces its value, which
+ * must be unique. A read of a list gives its last item.
+ */
 final class TransactionsPlume {
 
     private TransactionsPlume() {}

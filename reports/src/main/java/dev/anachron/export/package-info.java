@@ -1,4 +1,7 @@
-/** Writes runs in the formats of other tools: Jepsen, Porcupine, ShiViz, Perfetto, Plume, spreadsheets. */
+/**
+ * Writes runs in the formats of other tools: Jepsen, Porcupine, ShiViz, Perfetto, Plume,
+ * spreadsheets.
+ */
 @NullMarked
 package dev.anachron.export;
 

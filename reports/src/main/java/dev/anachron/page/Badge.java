@@ -7,7 +7,8 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.search.SearchOutcome;
 
 /**
- * A status label in the page, such as "✓ met". It has a symbol, so that its meaning does not depend on colour alone.
+ * A status label in the page, such as "✓ met". It has a symbol, so that its meaning does not depend
+ * on colour alone.
  *
  * @param style {@code good}, {@code bad} or {@code open}
  * @param glyph the shape

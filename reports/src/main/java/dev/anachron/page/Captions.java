@@ -13,7 +13,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Adds the notes of a scenario's author to the story of a variant, and marks the author's stories if they were written for another set-up. */
+/**
+ * Adds the notes of a scenario's author to the story of a variant, and marks the author's stories
+ * if they were written for another set-up.
+ */
 final class Captions {
     /** The prefix of a story whose scenario was changed, and which may therefore be false. */
     private static final String OUTDATED_PREFIX = "Written for the original run: ";
@@ -36,7 +39,10 @@ final class Captions {
                 steps(Steps.among(story, judged), story, judged));
     }
 
-    /** The steps for the page. A script's step shows its result, so it moves to the end of its operation, unless the next step is earlier. */
+    /**
+     * The steps for the page. A script's step shows its result, so it moves to the end of its
+     * operation, unless the next step is earlier.
+     */
     private static List<Step> steps(List<StepResult> all, List<StepResult> story, Judged judged) {
         Deque<Step> steps = new ArrayDeque<>();
         for (StepResult result : all.reversed()) {

@@ -5,7 +5,10 @@ import dev.anachron.picture.view.chart.Chart;
 
 import java.util.List;
 
-/** Decides which charts of a variant the page shows at once, and which are folded away. It goes by the charts' names, which stored pages have, too. */
+/**
+ * Decides which charts of a variant the page shows at once, and which are folded away. It goes by
+ * the charts' names, which stored pages have, too.
+ */
 public final class ChartOrder {
     private static final List<String> MAIN = List.of("latency", "staleness", "nodes");
     private static final List<String> IN_OVERVIEW = List.of("latency", "staleness");

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Draws the charts that {@code Charts} and {@code Comparisons} list, for a variant or for a whole report. Charts that
- * exist only as files are left out if there will be no files.
+ * Draws the charts that {@code Charts} and {@code Comparisons} list, for a variant or for a whole
+ * report. Charts that exist only as files are left out if there will be no files.
  */
 final class ChartPictures {
     private ChartPictures() {}

@@ -27,19 +27,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lays out a slide with one space-time diagram, or with two side by side. It also makes the steps of a reveal: copies
- * that stop at earlier moments, so that an audience can guess the rest.
+ * Lays out a slide with one space-time diagram, or with two side by side. It also makes the steps
+ * of a reveal: copies that stop at earlier moments, so that an audience can guess the rest.
  */
 public final class DiagramSlide {
     private static final double WIDTH = 1000;
     private static final double SEVERAL_WIDTH = 1140;
     private static final Style.Classes CLASSES = new Style.Classes("diagram");
 
-    /** Settings that the set-up line omits unless they differ, since the arrows show whom a client asks and how long a message took. */
+    /**
+     * Settings that the set-up line omits unless they differ, since the arrows show whom a client
+     * asks and how long a message took.
+     */
     private static final List<String> DRAWN_SETTINGS =
             List.of("sees", "routing", "regions", "between");
 
-    /** Settings that the set-up line omits, since they could seem to contradict the R and W that the requests really used. */
+    /**
+     * Settings that the set-up line omits, since they could seem to contradict the R and W that the
+     * requests really used.
+     */
     private static final List<String> QUORUMS = List.of("read-quorum", "write-quorum");
 
     private final Report report;
@@ -58,7 +64,9 @@ public final class DiagramSlide {
 
     DiagramSlide(Report report, List<MessageDiagram> diagrams, Wishes wishes) {
         this.report = report;
-        this.pictures = diagrams.stream().map(diagram -> new DiagramPicture(diagram, diagrams)).toList();
+        this.pictures = diagrams.stream()
+                .map(diagram -> new DiagramPicture(diagram, diagrams))
+                .toList();
         this.variants = pictures.stream().map(DiagramPicture::judged).toList();
         this.wishes = wishes;
         for (int i = 0; i < 2 && variants.size() == 2; i++) {
@@ -69,7 +77,8 @@ public final class DiagramSlide {
 
     /** The footnotes that a bare picture of these diagrams lacks, and what it leaves out. */
     public static List<String> footnotes(List<MessageDiagram> diagrams) {
-        List<DiagramPicture> pictures = diagrams.stream().map(DiagramPicture::new).toList();
+        List<DiagramPicture> pictures =
+                diagrams.stream().map(DiagramPicture::new).toList();
         DiagramRow row = new DiagramRow(pictures, ValueColours.NONE, _ -> true, false);
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < diagrams.size(); i++) {
@@ -155,7 +164,10 @@ public final class DiagramSlide {
                 .collect(Collectors.joining(" "));
     }
 
-    /** The title or the name of a variant may be the answer, so a step has only the scenario's question. */
+    /**
+     * The title or the name of a variant may be the answer, so a step has only the scenario's
+     * question.
+     */
     private Slide slide(boolean isFinal, Drawing drawing) {
         SetUpLine all = MessageSlides.setUp(report, variants);
         List<String> parties = pictures.stream()
@@ -181,7 +193,10 @@ public final class DiagramSlide {
                         MessageSlides.source(report, isFinal ? variants : List.of()));
     }
 
-    /** Writes the headings of the halves, and returns their lower edge. A step of a reveal shows only the settings. */
+    /**
+     * Writes the headings of the halves, and returns their lower edge. A step of a reveal shows
+     * only the settings.
+     */
     private double writeHeadings(Canvas canvas, double halfWidth, boolean isFinal) {
         double bottom = 0;
         for (int i = 0; i < headings.size(); i++) {

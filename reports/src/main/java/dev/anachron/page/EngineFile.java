@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 
-/** The simulator for web browsers, a file beside Anachron's jar. The module {@code scenarios/browser} builds it. Without it, pages cannot run scenarios. */
+/**
+ * The simulator for web browsers, a file beside Anachron's jar. The module
+ * {@code scenarios/browser} builds it. Without it, pages cannot run scenarios.
+ */
 public enum EngineFile {
     WEBASSEMBLY("engine.wasm.lzma"),
     /** For browsers without WebAssembly GC. */

@@ -17,7 +17,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Selects the part of a transcript that explains the result of an operation: the actions of the parties involved, and earlier events that still matter. */
+/**
+ * Selects the part of a transcript that explains the result of an operation: the actions of the
+ * parties involved, and earlier events that still matter.
+ */
 final class Excerpt {
     private static final int MAX_LINES = 32;
     private static final int ROOM_FOR_KEYS = 10;
@@ -65,7 +68,10 @@ final class Excerpt {
         }
     }
 
-    /** The latest events of both lists, in order. Some space is reserved for key events from any time. */
+    /**
+     * The latest events of both lists, in order. Some space is reserved for key events from any
+     * time.
+     */
     private static List<Picked> latest(Deque<Picked> keyEvents, Deque<Picked> others) {
         List<Picked> picked = new ArrayList<>();
         int room = MAX_LINES;
@@ -99,7 +105,10 @@ final class Excerpt {
         return List.copyOf(lines);
     }
 
-    /** Whether an event is a key event: a fault, a change of leader, or part of the wrong operation or of the write that it missed. */
+    /**
+     * Whether an event is a key event: a fault, a change of leader, or part of the wrong operation
+     * or of the write that it missed.
+     */
     private static boolean isKey(TraceEvent event, Operation wrong, List<Integer> decisive) {
         return switch (event) {
             case TraceEvent.FaultChanged _, TraceEvent.ProcessChanged _ -> true;
@@ -113,7 +122,10 @@ final class Excerpt {
         };
     }
 
-    /** Whether an event is worth showing. Disks and timers are left out, and of a message only its end is shown. */
+    /**
+     * Whether an event is worth showing. Disks and timers are left out, and of a message only its
+     * end is shown.
+     */
     private static boolean isWorthShowing(TraceEvent event, SortedSet<NodeId> parties) {
         return switch (event) {
             case TraceEvent.Delivered delivered ->

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A fault and its effects as texts, for a row of the page's table of faults. The badge {@code bite} shows whether the
- * fault had any effect.
+ * A fault and its effects as texts, for a row of the page's table of faults. The badge {@code bite}
+ * shows whether the fault had any effect.
  *
  * @param what the fault with its targets, in words
  * @param effects the effects that the fault itself had

@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Explains technical terms in a page. It wraps the first occurrence of each in the HTML in a {@code <dfn>} with its
- * meaning, and lists the meanings of the terms in a text.
+ * Explains technical terms in a page. It wraps the first occurrence of each in the HTML in a
+ * {@code <dfn>} with its meaning, and lists the meanings of the terms in a text.
  */
 public final class Glossary {
     /**
@@ -101,7 +101,9 @@ public final class Glossary {
                     "cursor stability"),
             term("A failover is the replacement of a failed leader by another node.", "failover"));
 
-    /** Elements in which nothing is explained: drawings, code, and elements that react to clicks. */
+    /**
+     * Elements in which nothing is explained: drawings, code, and elements that react to clicks.
+     */
     private static final List<String> SKIPPED =
             List.of("script", "style", "svg", "code", "pre", "a", "button", "summary", "nav", "h1");
 
@@ -120,7 +122,10 @@ public final class Glossary {
                 TERMS.stream().filter(term -> !first.contains(term.meaning())).toList());
     }
 
-    /** The meanings of the terms in a text, in the order of their first appearance. The names of variants, in quotation marks, count too. */
+    /**
+     * The meanings of the terms in a text, in the order of their first appearance. The names of
+     * variants, in quotation marks, count too.
+     */
     static List<String> meanings(String text) {
         String lowerCase = text.toLowerCase(Locale.ROOT).replace('‘', ' ').replace('’', ' ');
         SortedMap<Integer, String> found = new TreeMap<>();
@@ -134,7 +139,10 @@ public final class Glossary {
         return List.copyOf(found.values());
     }
 
-    /** The meanings of the terms on the variants' cards, each after the name of the first card with it. */
+    /**
+     * The meanings of the terms on the variants' cards, each after the name of the first card with
+     * it.
+     */
     static List<String> ofCards(List<VariantRow> rows, List<String> known) {
         List<String> explained = new ArrayList<>(known);
         List<String> sentences = new ArrayList<>();

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The heading above one of two variants that a slide shows side by side: a bold line, the outcome, and the settings in
- * grey. It also draws itself.
+ * The heading above one of two variants that a slide shows side by side: a bold line, the outcome,
+ * and the settings in grey. It also draws itself.
  *
  * @param lead the bold line: the author's words, else short settings, else the variant's name
  * @param settings the settings in which this half's variant differs from the other
@@ -47,7 +47,10 @@ record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
         return new HalfHeading(lead, text, settings, wrong);
     }
 
-    /** This heading with an author's text. The sentences or clauses that fit into one line are bold, and the rest replaces the outcome. */
+    /**
+     * This heading with an author's text. The sentences or clauses that fit into one line are bold,
+     * and the rest replaces the outcome.
+     */
     HalfHeading written(String text, double width) {
         int fits = TextWidth.fitting(text, BOLD, width);
         int end = Stream.of(". ", ": ", ", ")
@@ -66,7 +69,8 @@ record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
     /**
      * Writes the heading, and returns its lower edge.
      *
-     * @param answers the canvas for all but the settings, since even a name may give the answer away
+     * @param answers the canvas for all but the settings, since even a name may give the answer
+     *     away
      * @param flows whether a part follows in the same line if it fits
      */
     double write(Canvas canvas, Canvas answers, Box from, boolean flows) {

@@ -30,8 +30,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects what the player emphasises in the film of a run: violations, stale reads and the operations of a proof. It
- * also chooses the time windows whose events must be recorded for the film and the slides.
+ * Selects what the player emphasises in the film of a run: violations, stale reads and the
+ * operations of a proof. It also chooses the time windows whose events must be recorded for the
+ * film and the slides.
  */
 public final class HighlightSelector {
     private HighlightSelector() {}
@@ -42,8 +43,8 @@ public final class HighlightSelector {
     }
 
     /**
-     * The film's windows, and the moments of still pictures and slides. A moment's window begins before the last
-     * delivery up to that moment, since states are read only at events.
+     * The film's windows, and the moments of still pictures and slides. A moment's window begins
+     * before the last delivery up to that moment, since states are read only at events.
      */
     public static RecordingWindows shown(Judged judged, int variants, List<AimedSlide> slides) {
         RecordingWindows film = shown(judged, variants);
@@ -72,7 +73,10 @@ public final class HighlightSelector {
         return new Window(last - SimTime.SECOND, toNanos, 0, 0);
     }
 
-    /** Selects highlights for a film that is watched before its run is judged: it marks only stale reads, which do not depend on later events. */
+    /**
+     * Selects highlights for a film that is watched before its run is judged: it marks only stale
+     * reads, which do not depend on later events.
+     */
     public static Highlights withoutVerdicts(Judged judged, long aroundNanos, long events) {
         SortedMap<Integer, Integer> marks = new TreeMap<>();
         SimilarViolations.of(judged.dossier(), null).forEach(id -> marks.put(id, Highlights.OLD));

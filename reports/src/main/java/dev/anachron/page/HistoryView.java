@@ -33,7 +33,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Builds the {@link PageView} for a recorded history, which uses the same page as a simulated run. Parts that need a trace or a scenario stay empty. */
+/**
+ * Builds the {@link PageView} for a recorded history, which uses the same page as a simulated run.
+ * Parts that need a trace or a scenario stay empty.
+ */
 public final class HistoryView {
     private static final String ANCHOR = "variant-1";
     private static final int NODES_AT_MOST = 12;

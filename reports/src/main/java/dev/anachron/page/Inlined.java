@@ -11,14 +11,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The style, script and simulator that a page includes so that it needs no network, and the security policy that
- * permits only these.
+ * The style, script and simulator that a page includes so that it needs no network, and the
+ * security policy that permits only these.
  *
  * @param style the style sheet
  * @param script the script
- * @param engine the simulator for browsers, compressed by LZMA and in base 64 (RFC 4648); empty for none
+ * @param engine the simulator for browsers, compressed by LZMA and in base 64 (RFC 4648); empty for
+ *     none
  * @param policy the Content-Security-Policy, with the hashes of style and script
- * @param site the path to the folder in which a site has style and script; empty if the page includes them
+ * @param site the path to the folder in which a site has style and script; empty if the page
+ *     includes them
  */
 public record Inlined(String style, String script, String engine, String policy, String site) {
     static final String STYLE_FILE = "site.css";
@@ -31,7 +33,10 @@ public record Inlined(String style, String script, String engine, String policy,
     /** The additional permissions that the simulator needs. */
     private static final String ENGINE_PERMISSIONS = " 'wasm-unsafe-eval'; worker-src blob:";
 
-    /** The modules of D3, each after those that it needs. Scales of dates would also need d3-time and d3-time-format. */
+    /**
+     * The modules of D3, each after those that it needs. Scales of dates would also need d3-time
+     * and d3-time-format.
+     */
     private static final List<String> D3 = List.of(
             "internmap",
             "d3-array",

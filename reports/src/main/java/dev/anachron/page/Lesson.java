@@ -26,8 +26,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The quiz on a variant: questions at which the player stops and lets the reader predict what happens. They are the
- * author's, or else one is derived from the run's decisive moment. The page derives further ones from its film.
+ * The quiz on a variant: questions at which the player stops and lets the reader predict what
+ * happens. They are the author's, or else one is derived from the run's decisive moment. The page
+ * derives further ones from its film.
  */
 public record Lesson(List<Question> questions) {
     /** A recorded history has no questions. */
@@ -44,8 +45,8 @@ public record Lesson(List<Question> questions) {
     }
 
     /**
-     * A question with its answer. {@code right} is the correct choice, and {@code own} is true if the author wrote the
-     * question.
+     * A question with its answer. {@code right} is the correct choice, and {@code own} is true if
+     * the author wrote the question.
      *
      * @param stopNanos the time at which the question is asked; later events are still hidden
      * @param atNanos the time at which the answer is visible
@@ -77,7 +78,10 @@ public record Lesson(List<Question> questions) {
         }
     }
 
-    /** The author's questions, if the variant met its expectations; otherwise one about the decisive moment. */
+    /**
+     * The author's questions, if the variant met its expectations; otherwise one about the decisive
+     * moment.
+     */
     static Lesson of(
             Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept, Told told) {
         boolean isAsWritten = judged.variant().changes().isEmpty();
@@ -90,10 +94,15 @@ public record Lesson(List<Question> questions) {
                 .toList();
         return authorQuestions.isEmpty()
                 ? new Lesson(decisive.stream().toList())
-                : new Lesson(authorQuestions.stream().map(question -> revealedInTime(question, authorQuestions)).toList());
+                : new Lesson(authorQuestions.stream()
+                        .map(question -> revealedInTime(question, authorQuestions))
+                        .toList());
     }
 
-    /** The question with its answer shown in time for the next one, which would otherwise be given away. */
+    /**
+     * The question with its answer shown in time for the next one, which would otherwise be given
+     * away.
+     */
     private static Question revealedInTime(Question question, List<Question> all) {
         long next = all.stream()
                 .mapToLong(Question::stopNanos)
@@ -175,8 +184,11 @@ public record Lesson(List<Question> questions) {
     /** For a run without a story, asks about an operation in its midst, or else about a promise. */
     private static Optional<Question> withoutStory(Judged judged) {
         List<Operation> operations = judged.operations();
-        long from = judged.faults().stream().mapToLong(FaultReport::atNanos).min().orElse(0);
-        return operations.stream().filter(operation -> operation.invokedNanos() >= from).findFirst()
+        long from =
+                judged.faults().stream().mapToLong(FaultReport::atNanos).min().orElse(0);
+        return operations.stream()
+                .filter(operation -> operation.invokedNanos() >= from)
+                .findFirst()
                 .or(() -> operations.stream().findFirst())
                 .map(operation ->
                         aboutOperation(judged, operation, Texts.sentence(operation.text())))

@@ -40,7 +40,10 @@ public record ManualPage(
         }
     }
 
-    /** The files that all pages load. The index is a script, since a page from the disk may not fetch data. */
+    /**
+     * The files that all pages load. The index is a script, since a page from the disk may not
+     * fetch data.
+     */
     public static Map<String, String> sharedFiles(JsonArray sections) {
         return Map.of(
                 "manual.css", Inlined.resource("manual.css"),

@@ -19,7 +19,10 @@ final class MermaidText {
 
     private MermaidText() {}
 
-    /** The diagram's text. Parties get identifiers of their own, since a name may be a keyword such as {@code end}. */
+    /**
+     * The diagram's text. Parties get identifiers of their own, since a name may be a keyword such
+     * as {@code end}.
+     */
     static String of(SlideContent slide) {
         List<MessageDiagram> diagrams = slide.diagrams();
         List<NodeId> parties = diagrams.stream()
@@ -93,7 +96,10 @@ final class MermaidText {
         };
     }
 
-    /** Replaces characters by Mermaid's numeric codes, so that it finds no markup, comment or {@code wrap:} in the text. */
+    /**
+     * Replaces characters by Mermaid's numeric codes, so that it finds no markup, comment or
+     * {@code wrap:} in the text.
+     */
     private static String escaped(String text) {
         StringBuilder safe = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {

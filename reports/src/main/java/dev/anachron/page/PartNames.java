@@ -6,7 +6,10 @@ import dev.anachron.scenario.AimedSlide;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names the files of a picture that has several parts: {@code comparison}, {@code comparison-2}, and so on. */
+/**
+ * Names the files of a picture that has several parts: {@code comparison}, {@code comparison-2},
+ * and so on.
+ */
 public final class PartNames {
     private static final Pattern FURTHER = Pattern.compile(
             "(" + AimedSlide.COMPARISON + "|" + LatencyChart.NAME + "|slide-\\d+)-\\d+");

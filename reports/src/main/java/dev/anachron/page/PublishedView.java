@@ -15,9 +15,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The page's table that compares each variant's measured numbers with those that a paper published, as texts.
+ * The page's table that compares each variant's measured numbers with those that a paper published,
+ * as texts.
  *
- * @param family the common beginning of all measures' names, up to the last dot; empty if they differ
+ * @param family the common beginning of all measures' names, up to the last dot; empty if they
+ *     differ
  * @param measures the columns, by the rest of their names
  * @param rows one row per variant
  */
@@ -48,10 +50,14 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
         String family = family(Subject.keys(measures));
         return new PublishedView(
                 family,
-                measures.stream().map(measure -> measure.key().substring(family.length())).toList(),
+                measures.stream()
+                        .map(measure -> measure.key().substring(family.length()))
+                        .toList(),
                 measures.isEmpty()
                         ? List.of()
-                        : report.variants().stream().map(judged -> row(report, judged, measures)).toList());
+                        : report.variants().stream()
+                                .map(judged -> row(report, judged, measures))
+                                .toList());
     }
 
     /** The measures with published numbers, and then the other measures that have expectations. */
@@ -105,7 +111,9 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
 
     private static Cell cell(Judged judged, Subject measure) {
         Measured measured = judged.measured(measure);
-        Optional<Published> published = judged.variant().published().stream().filter(number -> number.measure().equals(measure)).findFirst();
+        Optional<Published> published = judged.variant().published().stream()
+                .filter(number -> number.measure().equals(measure))
+                .findFirst();
         return new Cell(
                 Texts.quantity(measured.value(), measured.unit()),
                 published

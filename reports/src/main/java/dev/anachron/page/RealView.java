@@ -21,7 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Words the comparison of runs on real servers with simulated ones, for the page and the terminal: the answer, the table's rows and the expectations. */
+/**
+ * Words the comparison of runs on real servers with simulated ones, for the page and the terminal:
+ * the answer, the table's rows and the expectations.
+ */
 public final class RealView {
     public static final String UNREPEATABLE =
             "Real runs do not repeat: the same command gives other numbers, and may give other verdicts.";

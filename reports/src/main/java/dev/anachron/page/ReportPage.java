@@ -19,7 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Renders every kind of HTML page (report, sweep, lesson, site) by calling the compiled templates, and supplies the scripts that a site's pages share. */
+/**
+ * Renders every kind of HTML page (report, sweep, lesson, site) by calling the compiled templates,
+ * and supplies the scripts that a site's pages share.
+ */
 public final class ReportPage {
     public static final String BEGINNING = "<!doctype html>";
 
@@ -54,7 +57,10 @@ public final class ReportPage {
         return rendered(template(page, request, place, lesson));
     }
 
-    /** The page of a result folder in UTF-8. As one text, it would be copied several times with its films and engine. */
+    /**
+     * The page of a result folder in UTF-8. As one text, it would be copied several times with its
+     * films and engine.
+     */
     public static byte[] bytes(PageView page, String request, boolean lesson) {
         Utf8ByteOutput bytes = new Utf8ByteOutput();
         template(page, request, Place.NONE, lesson).accept(new OwaspHtmlTemplateOutput(bytes));
@@ -86,7 +92,9 @@ public final class ReportPage {
         return EngineFile.WEBASSEMBLY.isThere();
     }
 
-    /** The files beside the pages of a site, by name: style, script, and the simulator in two forms. */
+    /**
+     * The files beside the pages of a site, by name: style, script, and the simulator in two forms.
+     */
     public static Map<String, String> engineScripts() {
         Map<String, String> scripts = new LinkedHashMap<>();
         scripts.put(Inlined.STYLE_FILE, Inlined.load().style());
@@ -122,7 +130,10 @@ public final class ReportPage {
         return json.replace("<", "\\u003c");
     }
 
-    /** The content of the page without head, films and scripts. A page that runs a scenario replaces its own content by it. */
+    /**
+     * The content of the page without head, films and scripts. A page that runs a scenario replaces
+     * its own content by it.
+     */
     public static String body(PageView page) {
         return body(page, "");
     }

@@ -10,15 +10,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Joins a module and those that it imports into one script, since a page that is opened as a file cannot load modules.
- * Exported names must be constant and unique, and imports must keep them.
+ * Joins a module and those that it imports into one script, since a page that is opened as a file
+ * cannot load modules. Exported names must be constant and unique, and imports must keep them.
  */
 final class ScriptLinker {
     private static final Pattern IMPORT =
             Pattern.compile("import (?:\\{ \\w+(?:, \\w+)* } from )?'\\./([\\w-]+\\.js)';");
     private static final Pattern EXPORT = Pattern.compile("export (?:function|class|const) (\\w+)");
 
-    /** A line without strings or regular expressions, from which spaces beside punctuation can safely be removed. */
+    /**
+     * A line without strings or regular expressions, from which spaces beside punctuation can
+     * safely be removed.
+     */
     private static final Pattern SQUEEZABLE_LINE = Pattern.compile("[^'\"`/]*[;{]");
 
     private static final Pattern NEEDLESS_SPACE =
@@ -99,7 +102,10 @@ final class ScriptLinker {
         return found.group(1);
     }
 
-    /** The lines of a script or style sheet without indentation and comment lines, which saves a tenth of a page. */
+    /**
+     * The lines of a script or style sheet without indentation and comment lines, which saves a
+     * tenth of a page.
+     */
     static List<String> code(String source) {
         List<String> code = new ArrayList<>();
         boolean inComment = false;

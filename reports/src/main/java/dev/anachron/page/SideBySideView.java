@@ -15,7 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The data of the page that compares several stored results, with a column for each variant of each result.
+ * The data of the page that compares several stored results, with a column for each variant of each
+ * result.
  *
  * @param title the subject
  * @param results the sources of the columns

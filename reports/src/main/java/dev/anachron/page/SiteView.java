@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The data of a site's front pages: the index, which lists the course's lessons, and the catalogue, which lists every
- * scenario with its question, answer and verdicts. One page may be both.
+ * The data of a site's front pages: the index, which lists the course's lessons, and the catalogue,
+ * which lists every scenario with its question, answer and verdicts. One page may be both.
  *
  * @param file the file of this page
  * @param catalogue the file of the catalogue
@@ -48,7 +48,10 @@ public record SiteView(
     /** The file of the index. */
     public static final String INDEX = "index.html";
 
-    /** This placeholder is replaced by a count such as "12 lessons" in the name of a course, since a site may have only some of them. */
+    /**
+     * This placeholder is replaced by a count such as "12 lessons" in the name of a course, since a
+     * site may have only some of them.
+     */
     private static final String LESSON_COUNT_PLACEHOLDER = "{lessons}";
 
     /** The levels of difficulty of scenarios, the easiest first. */
@@ -164,22 +167,30 @@ public record SiteView(
                     .collect(Collectors.joining(" "));
         }
 
-        /** The verdicts for which a card has space. The card also shows the number of the others. */
+        /**
+         * The verdicts for which a card has space. The card also shows the number of the others.
+         */
         public List<VariantRow> shown() {
             boolean all = verdicts.size() <= VERDICTS_AT_MOST;
             return all ? verdicts : verdicts.subList(0, VERDICTS_AT_MOST - 1);
         }
 
-        /** The place of a variant on the scenario's page; the page itself if there is no such variant. */
+        /**
+         * The place of a variant on the scenario's page; the page itself if there is no such
+         * variant.
+         */
         public Link link(String variant) {
-            return verdicts.stream().filter(row -> row.name().equals(variant)).findFirst()
+            return verdicts.stream()
+                    .filter(row -> row.name().equals(variant))
+                    .findFirst()
                     .map(row -> new Link(name + ", " + variant, file + "#" + row.anchor()))
                     .orElseGet(() -> new Link(name, file));
         }
 
         /** The scenario of that page. */
         public static Entry of(String family, String level, List<String> tags, PageView page) {
-            List<VariantRow> rows = page.variants().stream().map(VariantView::row).toList();
+            List<VariantRow> rows =
+                    page.variants().stream().map(VariantView::row).toList();
             String stories = Stream.concat(
                             Stream.of(page.story()), rows.stream().map(VariantRow::story))
                     .collect(Collectors.joining(" "));
@@ -252,12 +263,17 @@ public record SiteView(
         }
     }
 
-    /** Groups the entries by family in alphabetical order; in each, the easiest scenarios come first. */
+    /**
+     * Groups the entries by family in alphabetical order; in each, the easiest scenarios come
+     * first.
+     */
     public static List<Family> families(List<Entry> entries) {
 
         Comparator<Entry> byLevel = Comparator.comparingInt(entry -> LEVELS.indexOf(entry.level()));
         var families = new TreeMap<>(Grouping.by(entries.stream().sorted(byLevel), Entry::family));
-        return families.entrySet().stream().map(family -> new Family(family.getKey(), family.getValue())).toList();
+        return families.entrySet().stream()
+                .map(family -> new Family(family.getKey(), family.getValue()))
+                .toList();
     }
 
     /** The scenario of that name, if the site has it. */

@@ -32,7 +32,10 @@ public record Slides(List<Named> all) {
         OUTDATED
     }
 
-    /** The slides for the page, without the steps of reveals. A slide that is also the side-by-side picture appears only once. */
+    /**
+     * The slides for the page, without the steps of reveals. A slide that is also the side-by-side
+     * picture appears only once.
+     */
     public List<Named> onPage() {
         List<Named> aimed = aimed();
         Stream<Named> pair = of("").stream()
@@ -43,7 +46,9 @@ public record Slides(List<Named> all) {
 
     /** The slides that the scenario asks for. */
     public List<Named> aimed() {
-        return all.stream().filter(named -> SlideContent.FILES.contains(PartNames.first(named.name))).toList();
+        return all.stream()
+                .filter(named -> SlideContent.FILES.contains(PartNames.first(named.name)))
+                .toList();
     }
 
     /** The slides in the folder of a variant, or for an empty name in the folder of the result. */

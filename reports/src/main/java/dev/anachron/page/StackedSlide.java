@@ -47,7 +47,10 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
         });
     }
 
-    /** The heading of a half. It has the outcome on the variant's card, unless the pictures show another measure, such as leader changes. */
+    /**
+     * The heading of a half. It has the outcome on the variant's card, unless the pictures show
+     * another measure, such as leader changes.
+     */
     private static HalfHeading heading(
             Report report, Judged judged, Judged other, Subject subject) {
         HalfHeading card = HalfHeading.of(report, judged, other);
@@ -60,7 +63,10 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
                         + ".");
     }
 
-    /** The drawing on the narrowest sheet that fits the frame, which gives the largest letters, with rows as high as the room allows. */
+    /**
+     * The drawing on the narrowest sheet that fits the frame, which gives the largest letters, with
+     * rows as high as the room allows.
+     */
     private Drawing fitting(Slide frame) {
         double width = StoryDiagram.SLIDE;
         while (width < WIDEST && draw(width, LOWEST_ROW).height() > frame.room(width)) {

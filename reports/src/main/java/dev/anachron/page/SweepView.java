@@ -31,7 +31,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The data of a sweep's page: the answer, tables and charts, how often each promise broke, the expectations, and the differences seed by seed. */
+/**
+ * The data of a sweep's page: the answer, tables and charts, how often each promise broke, the
+ * expectations, and the differences seed by seed.
+ */
 public record SweepView(
         Summary summary,
         List<Promise> promises,
@@ -46,12 +49,15 @@ public record SweepView(
     /** Further differences are only in the summary. */
     private static final int PAIRS_AT_MOST = 200;
 
-    /** A promise with the frequency of its violations in each cell, that is, in each setting of the sweep. */
+    /**
+     * A promise with the frequency of its violations in each cell, that is, in each setting of the
+     * sweep.
+     */
     public record Promise(String name, List<Row> rows) {}
 
     /**
-     * How often one setting violated a promise. {@code low} and {@code width} place the confidence interval in the same
-     * drawing.
+     * How often one setting violated a promise. {@code low} and {@code width} place the confidence
+     * interval in the same drawing.
      *
      * @param said the number, the share and its interval, in words
      * @param at the position of the share in a drawing of width 300
@@ -150,7 +156,8 @@ public record SweepView(
     /**
      * A chart as SVG.
      *
-     * @param narrow for phones: the chart without its title, or only its names if the wide one scrolls beneath them
+     * @param narrow for phones: the chart without its title, or only its names if the wide one
+     *     scrolls beneath them
      */
     public record Drawn(String name, String title, String wide, String narrow, boolean scrolls) {}
 
@@ -164,7 +171,9 @@ public record SweepView(
         return summary.design().scenario() + " over " + Counts.of(summary.seeds(), "seed");
     }
 
-    /** Whether the outcome is news: something was expected, or the runs failed or tested nothing. */
+    /**
+     * Whether the outcome is news: something was expected, or the runs failed or tested nothing.
+     */
     public boolean isJudged() {
         return !expectations.isEmpty() || summary.outcome() != SearchOutcome.MET;
     }

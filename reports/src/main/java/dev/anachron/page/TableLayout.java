@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides how a page typesets a table so that it fits a phone without a script, by estimating the widths of its
- * columns.
+ * Decides how a page typesets a table so that it fits a phone without a script, by estimating the
+ * widths of its columns.
  *
  * @param names the number of leading columns that name a setting
  * @param ifTooWide the form of a table that is too wide even without those columns
@@ -22,7 +22,10 @@ public record TableLayout(Table table, int names, Phone ifTooWide) {
     /** Sentences are hard to read in a column of fewer characters. */
     private static final int TEXT_CHARACTERS = 9;
 
-    /** The room for a page's tables. A table with phases is split into reads and writes if a phone would need a label on each cell. */
+    /**
+     * The room for a page's tables. A table with phases is split into reads and writes if a phone
+     * would need a label on each cell.
+     */
     public static final Room ROOM = new Room(
             false,
             Room.PAGE.rows(),

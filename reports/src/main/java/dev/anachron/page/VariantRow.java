@@ -12,7 +12,10 @@ import dev.anachron.subject.Subject;
 
 import java.util.List;
 
-/** The texts on a variant's card in the page: its name, story, changes, expectations and headline ({@code mark}). */
+/**
+ * The texts on a variant's card in the page: its name, story, changes, expectations and headline
+ * ({@code mark}).
+ */
 public record VariantRow(
         String anchor,
         String name,

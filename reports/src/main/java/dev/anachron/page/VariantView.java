@@ -45,7 +45,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The section of the page about one variant, as texts and drawings. {@link #of} collects its story, film, timelines, charts and verdicts from a run. */
+/**
+ * The section of the page about one variant, as texts and drawings. {@link #of} collects its story,
+ * film, timelines, charts and verdicts from a run.
+ */
 public record VariantView(
         VariantRow row,
         List<String> story,
@@ -138,7 +141,10 @@ public record VariantView(
                     Parties.of(parties));
         }
 
-        /** The time of a step; empty for the results of other runs, which happened at no time of this one. */
+        /**
+         * The time of a step; empty for the results of other runs, which happened at no time of
+         * this one.
+         */
         static String time(long atNanos, int operation) {
             return operation == Verdict.Evidence.OTHER_RUNS ? "" : SimTime.moment(atNanos);
         }
@@ -385,7 +391,10 @@ public record VariantView(
         return judged.blame() == null ? List.of() : BlameText.pieces(judged.blame());
     }
 
-    /** A step for a change of the violation's probability, at its event or at the last examined moment before it. */
+    /**
+     * A step for a change of the violation's probability, at its event or at the last examined
+     * moment before it.
+     */
     private static Step turn(Turn turn) {
         return Step.of(turn.before().atNanos(), -1, turn.text(), List.of());
     }

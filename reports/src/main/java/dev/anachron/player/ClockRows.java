@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
-/** Converts the changes of each node's clocks into the rows of a {@link Film}, so that the player can show how wrong a clock was. */
+/**
+ * Converts the changes of each node's clocks into the rows of a {@link Film}, so that the player
+ * can show how wrong a clock was.
+ */
 final class ClockRows {
     private ClockRows() {}
 

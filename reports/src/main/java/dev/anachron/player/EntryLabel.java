@@ -18,7 +18,10 @@ public record EntryLabel(Described content, String text) implements Described {
         this(content, CommandWords.of(content));
     }
 
-    /** Compares only the texts, since the entries of a stored trace have nothing but their descriptions. */
+    /**
+     * Compares only the texts, since the entries of a stored trace have nothing but their
+     * descriptions.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof EntryLabel label && text.equals(label.text);
@@ -40,7 +43,10 @@ public record EntryLabel(Described content, String text) implements Described {
         return DescriptionParts.text(parts.subList(0, Math.max(0, requestIndex(parts))));
     }
 
-    /** The command without any numbers before it: {@code x=1} for a write, {@code x +1} for an addition. */
+    /**
+     * The command without any numbers before it: {@code x=1} for a write, {@code x +1} for an
+     * addition.
+     */
     public String brief() {
         List<Described> parts = DescriptionParts.of(content);
         List<Described> command = parts.subList(requestIndex(parts) + 1, parts.size());
@@ -49,7 +55,10 @@ public record EntryLabel(Described content, String text) implements Described {
                 command.subList(function.equals(WRITE) ? 1 : 0, command.size()));
     }
 
-    /** The index of the client's request number among the parts: 0, or 1 after the protocol's own number for the entry; -1 if it is at neither. */
+    /**
+     * The index of the client's request number among the parts: 0, or 1 after the protocol's own
+     * number for the entry; -1 if it is at neither.
+     */
     private static int requestIndex(List<Described> parts) {
         return IntStream.range(0, Math.min(2, parts.size()))
                 .filter(place -> parts.get(place) instanceof Request)

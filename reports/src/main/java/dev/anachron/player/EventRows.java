@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** Records the events within a film's windows as the columns of {@link Film.Events}, and their messages as those of {@link Film.Messages}. */
+/**
+ * Records the events within a film's windows as the columns of {@link Film.Events}, and their
+ * messages as those of {@link Film.Messages}.
+ */
 final class EventRows {
     private final WordTable words;
     private final ToIntFunction<NodeId> partyNumber;

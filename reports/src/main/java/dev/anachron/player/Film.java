@@ -96,7 +96,8 @@ public record Film(
      * @param fate 0 for delivered, 1 for lost, 2 for under way at the end, 3 for a delivered copy
      * @param why the cause of a loss; none if it was not lost
      * @param answer the value in a successful answer to a client, or the gist of another message
-     * @param operation the {@code id} of the operation that its client's connection waited for; -1 for none
+     * @param operation the {@code id} of the operation that its client's connection waited for; -1
+     *     for none
      */
     public record Messages(
             Numbers number,
@@ -119,7 +120,8 @@ public record Film(
      * @param invoked the start, as differences
      * @param returned the duration; -1 if it never returned
      * @param outcome in Jepsen's words: {@code ok}, {@code fail}, {@code info}
-     * @param failure how it ended without success, as the pictures say it: {@code refused}; none if it succeeded
+     * @param failure how it ended without success, as the pictures say it: {@code refused}; none if
+     *     it succeeded
      * @param call the command
      * @param brief the command in short
      * @param argument the value that it writes, adds or removes; none for other commands
@@ -206,7 +208,10 @@ public record Film(
      * @param leader the name of the node that begins to lead; empty for the other kinds
      */
     public record Moment(long atNanos, String kind, String text, String leader) {
-        /** The kind of the moment at which a reader changes the run. If there is one, the film of a long run is cut around it alone. */
+        /**
+         * The kind of the moment at which a reader changes the run. If there is one, the film of a
+         * long run is cut around it alone.
+         */
         public static final String PLAYHEAD = "playhead";
 
         /** A moment at which no node begins to lead. */

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
-/** Writes a film as JSON. Each record is an object whose keys are the names of its components, in order. */
+/**
+ * Writes a film as JSON. Each record is an object whose keys are the names of its components, in
+ * order.
+ */
 public record FilmJson(JsonGenerator out) {
 
     /** The JSON on one line. */

@@ -31,8 +31,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Makes the {@link Film} of a judged run for the page's player. The constructor chooses the windows, the stretches of
- * the run to include; {@link #record()} then collects their events, operations and node states.
+ * Makes the {@link Film} of a judged run for the page's player. The constructor chooses the
+ * windows, the stretches of the run to include; {@link #record()} then collects their events,
+ * operations and node states.
  */
 public final class FilmRecorder {
     static final List<String> KINDS = List.of(
@@ -160,7 +161,10 @@ public final class FilmRecorder {
         clients.forEach(client -> addParty(client, true));
     }
 
-    /** A party's index in the film's list; a connection has that of its owner. Parties that are neither nodes nor clients get theirs when they first appear. */
+    /**
+     * A party's index in the film's list; a connection has that of its owner. Parties that are
+     * neither nodes nor clients get theirs when they first appear.
+     */
     private int partyNumber(NodeId party) {
         return addParty(party.owner(), false);
     }
@@ -179,7 +183,10 @@ public final class FilmRecorder {
         });
     }
 
-    /** Faults in the order of their first strikes. This is the scenario's order only without a nemesis and recurring faults. */
+    /**
+     * Faults in the order of their first strikes. This is the scenario's order only without a
+     * nemesis and recurring faults.
+     */
     private List<Fault> faults() {
         return judged.run().faults().stream()
                 .map(fault -> new Fault(

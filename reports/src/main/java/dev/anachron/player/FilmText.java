@@ -10,7 +10,10 @@ import java.util.Base64;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 
-/** Encodes a film for embedding in a page: as JSON, compressed with zlib (RFC 1950), in Base64 (RFC 4648). */
+/**
+ * Encodes a film for embedding in a page: as JSON, compressed with zlib (RFC 1950), in Base64 (RFC
+ * 4648).
+ */
 public final class FilmText {
     /** zlib's default level takes three times as long for a film that is a twentieth smaller. */
     private static final int LEVEL = 4;
@@ -19,7 +22,10 @@ public final class FilmText {
 
     private FilmText() {}
 
-    /** Packs a film as text. Equal films unpack to equal JSON, but the Base64 text depends on the machine's zlib. */
+    /**
+     * Packs a film as text. Equal films unpack to equal JSON, but the Base64 text depends on the
+     * machine's zlib.
+     */
     public static String of(Film film) {
         Deflater deflater = new Deflater(LEVEL);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();

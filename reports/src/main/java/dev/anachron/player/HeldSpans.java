@@ -20,7 +20,10 @@ import java.util.TreeMap;
  * @param values by the moment from which each was held; empty for none
  */
 public record HeldSpans(NodeId node, String key, boolean hint, NavigableMap<Long, String> values) {
-    /** The spans of all nodes that hold one of these objects in that time. The first step may lie before that time. */
+    /**
+     * The spans of all nodes that hold one of these objects in that time. The first step may lie
+     * before that time.
+     */
     public static List<HeldSpans> of(Dossier dossier, Run run, List<String> keys, Interval time) {
         WordTable words = new WordTable();
         Window window = new Window(time.fromNanos(), time.toNanos(), 0, 0);

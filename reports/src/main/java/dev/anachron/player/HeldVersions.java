@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
 public record HeldVersions(List<Version> versions, int count) implements Described {
     static final HeldVersions NONE = new HeldVersions(List.of(), 0);
 
-    /** Of more versions only the {@link #NEWEST} are kept. A store that merges never drops one, and each step of a film lists them again. */
+    /**
+     * Of more versions only the {@link #NEWEST} are kept. A store that merges never drops one, and
+     * each step of a film lists them again.
+     */
     private static final int ALL_UP_TO = 500;
 
     private static final int NEWEST = 10;
@@ -41,11 +44,16 @@ public record HeldVersions(List<Version> versions, int count) implements Describ
                 versions.subList(Math.max(0, versions.size() - NEWEST), versions.size()), count);
     }
 
-    /** The versions for readers: as times if the store orders them by its clocks, and otherwise as in the trace. */
+    /**
+     * The versions for readers: as times if the store orders them by its clocks, and otherwise as
+     * in the trace.
+     */
     public String text(VersionNotation notation) {
         return notation.isTime()
                 ? (count > versions.size() ? "… " : "")
-                        + versions.stream().map(version -> notation.text(version, version)).collect(Collectors.joining(", "))
+                        + versions.stream()
+                                .map(version -> notation.text(version, version))
+                                .collect(Collectors.joining(", "))
                 : text();
     }
 

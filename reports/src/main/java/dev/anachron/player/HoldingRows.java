@@ -33,9 +33,10 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records for a film which versions and values of each object each node held over time. In a store without a leader,
- * these are the versions that the nodes note as stored; otherwise they follow from the log entries that a node has
- * applied. Copies that a node keeps for another node (hints) are recorded separately.
+ * Records for a film which versions and values of each object each node held over time. In a store
+ * without a leader, these are the versions that the nodes note as stored; otherwise they follow
+ * from the log entries that a node has applied. Copies that a node keeps for another node (hints)
+ * are recorded separately.
  */
 final class HoldingRows {
     /** More objects would be too many for a reader. */
@@ -52,7 +53,10 @@ final class HoldingRows {
     private final SortedMap<String, SortedMap<NodeId, Held>> held = new TreeMap<>();
     private final SortedMap<String, SortedMap<NodeId, Held>> hinted = new TreeMap<>();
 
-    /** @param values what nodes report themselves; it replaces the values that follow from their facts */
+    /**
+     * @param values what nodes report themselves; it replaces the values that follow from their
+     *     facts
+     */
     HoldingRows(Tracks tracks, List<States.LocalValue> values) {
         this.tracks = tracks;
         values.forEach(value -> copyAt(held, value.key(), value.node()).reports.add(value));
@@ -90,7 +94,10 @@ final class HoldingRows {
             hold(atNanos, filtered(versions, present));
         }
 
-        /** Adds a version. The other versions are checked only if the node has removed one since the last call. */
+        /**
+         * Adds a version. The other versions are checked only if the node has removed one since the
+         * last call.
+         */
         void store(
                 long atNanos,
                 Version version,
@@ -110,7 +117,10 @@ final class HoldingRows {
             step(atNanos);
         }
 
-        /** Takes the values that the node reported up to a moment. A node that is down keeps showing its last value while its disk has a version. */
+        /**
+         * Takes the values that the node reported up to a moment. A node that is down keeps showing
+         * its last value while its disk has a version.
+         */
         void takeReports(long untilNanos) {
             while (!reports.isEmpty() && reports.getFirst().atNanos() <= untilNanos) {
                 States.LocalValue report = reports.removeFirst();
@@ -177,7 +187,9 @@ final class HoldingRows {
             }
         }
 
-        /** A crash deletes the values that were computed from a log, since they are in memory only. */
+        /**
+         * A crash deletes the values that were computed from a log, since they are in memory only.
+         */
         @Override
         public void crashed(ProcessChanged crash, ReplicaState state) {
             if (!state.lastEntry().equals(Version.NONE)) {
@@ -226,7 +238,10 @@ final class HoldingRows {
                     : null;
         }
 
-        /** A node has applied these entries again, all in one instant, so only the last value of each object is seen. */
+        /**
+         * A node has applied these entries again, all in one instant, so only the last value of
+         * each object is seen.
+         */
         private void repeated(Noted next, List<Fact> entries) {
             if (entries.isEmpty()) {
                 return;

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An immutable collection as a list. The collection is copied only if an item is read, and most steps of a long run are never read. */
+/**
+ * An immutable collection as a list. The collection is copied only if an item is read, and most
+ * steps of a long run are never read.
+ */
 final class LazyList<T> extends AbstractList<T> {
     private final Collection<T> source;
     private @Nullable List<T> copy;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** Records for a film the parties' leases, and their promises to respect another's lease. Each end is kept by the party's clock and in true time. */
+/**
+ * Records for a film the parties' leases, and their promises to respect another's lease. Each end
+ * is kept by the party's clock and in true time.
+ */
 final class LeaseRows {
     private final Tracks tracks;
     private final Clocks clocks;

@@ -24,7 +24,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
-/** Records for a film, from the noted facts, how each node's log changed and how far it was committed, applied or replaced by a snapshot. */
+/**
+ * Records for a film, from the noted facts, how each node's log changed and how far it was
+ * committed, applied or replaced by a snapshot.
+ */
 final class LogRows implements ClusterTimeline.Observer {
     /** When a window begins, only this many of the last entries are shown. */
     private static final int TAIL = 400;
@@ -88,7 +91,10 @@ final class LogRows implements ClusterTimeline.Observer {
             }
         }
 
-        /** Takes decisions that the node learned again in one instant. All but the last {@link #TAIL} only advance the commit position. */
+        /**
+         * Takes decisions that the node learned again in one instant. All but the last
+         * {@link #TAIL} only advance the commit position.
+         */
         void chooseAgain(long atNanos, List<Fact> decisions) {
             int unseen = 0;
             if (decisions.size() > TAIL
@@ -105,7 +111,10 @@ final class LogRows implements ClusterTimeline.Observer {
             forget(atNanos, version.position() - TAIL);
         }
 
-        /** Forgets an entry that no window has shown. Only the end of the log is kept, for a window that may begin later. */
+        /**
+         * Forgets an entry that no window has shown. Only the end of the log is kept, for a window
+         * that may begin later.
+         */
         private void forget(long atNanos, long position) {
             Track old = slots.get(position);
             if (old != null && !old.isSeenUntil(atNanos)) {
@@ -128,7 +137,9 @@ final class LogRows implements ClusterTimeline.Observer {
             commit.step(atNanos, committed);
         }
 
-        /** The node has a new snapshot: its own, or one that it received because it lacked entries. */
+        /**
+         * The node has a new snapshot: its own, or one that it received because it lacked entries.
+         */
         private void take(long atNanos, Fact.Snapshot newSnapshot) {
             long position = newSnapshot.last().position();
             boolean hadIt = newSnapshot.last().equals(entries.get(position));

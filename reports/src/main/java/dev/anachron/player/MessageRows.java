@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Records a row of {@link Film.Messages} for each message that was sent, handled or lost within the film's windows. Later events fill in its fate. */
+/**
+ * Records a row of {@link Film.Messages} for each message that was sent, handled or lost within the
+ * film's windows. Later events fill in its fate.
+ */
 final class MessageRows {
     private static final int NONE = -1;
     private static final int DELIVERED = 0;
@@ -27,7 +30,10 @@ final class MessageRows {
 
     private final WordTable words;
     private final ToIntFunction<NodeId> partyNumber;
-    /** The sending time and row of each message, by its id. The row is {@link #NONE} if the message has none yet. */
+    /**
+     * The sending time and row of each message, by its id. The row is {@link #NONE} if the message
+     * has none yet.
+     */
     private final Map<Long, Begun> sendings = new LinkedHashMap<>();
 
     /** For each connection, the operation that it waits for. */
@@ -110,7 +116,10 @@ final class MessageRows {
         };
     }
 
-    /** The row of a message that ends. If it has already ended, this is a copy, which gets a row of its own. */
+    /**
+     * The row of a message that ends. If it has already ended, this is a copy, which gets a row of
+     * its own.
+     */
     private int rowOfEnding(Envelope envelope, boolean inWindow, long arrivedNanos) {
         Begun begin = sendings.get(envelope.id);
         if (begin != null && begin.row >= 0) {

@@ -5,9 +5,10 @@ import dev.anachron.spi.NodeState.Meaning;
 import java.util.List;
 
 /**
- * The states of the nodes during the film's windows. All of it is stored in steps: a row is valid from its time until
- * the next row of the same list. A state that is valid when a window begins has a row with its original, earlier time.
- * Texts are indexes into {@link Film#words()}, and times "as differences" are relative to the row before.
+ * The states of the nodes during the film's windows. All of it is stored in steps: a row is valid
+ * from its time until the next row of the same list. A state that is valid when a window begins has
+ * a row with its original, earlier time. Texts are indexes into {@link Film#words()}, and times "as
+ * differences" are relative to the row before.
  *
  * @param states the roles and fields that nodes report; the values are words
  * @param logs the logs of nodes that have one

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Records the clients' operations as the columns of {@link Film.Operations}, which describes each column and its codes. */
+/**
+ * Records the clients' operations as the columns of {@link Film.Operations}, which describes each
+ * column and its codes.
+ */
 final class OperationRows {
     private final WordTable words;
     private final ToIntFunction<NodeId> partyNumber;

@@ -5,7 +5,10 @@ import dev.anachron.player.Film.Window;
 
 import java.util.List;
 
-/** The stretches of a run that a film shows. Every event is tested against them, so the methods use loops, which are faster than streams. */
+/**
+ * The stretches of a run that a film shows. Every event is tested against them, so the methods use
+ * loops, which are faster than streams.
+ */
 public record RecordingWindows(List<Window> windows) {
     static final Window ALWAYS = new Window(0, SimTime.NEVER, 0, 0);
 
@@ -23,7 +26,10 @@ public record RecordingWindows(List<Window> windows) {
         return false;
     }
 
-    /** Whether a window begins between two moments. Then a value that was valid all that time is visible in it. */
+    /**
+     * Whether a window begins between two moments. Then a value that was valid all that time is
+     * visible in it.
+     */
     boolean beginBetween(long sinceNanos, long untilNanos) {
         for (int i = 0; i < windows.size(); i++) {
             Window window = windows.get(i);

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** Records for a film how the fields that nodes report changed over time, and when their processes crashed, paused or started again. */
+/**
+ * Records for a film how the fields that nodes report changed over time, and when their processes
+ * crashed, paused or started again.
+ */
 final class StateRows {
     /** The field with the name of the last {@link ProcessChanged.Change}. */
     static final String PROCESS = "process";

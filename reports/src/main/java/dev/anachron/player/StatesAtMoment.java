@@ -19,7 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The states of all nodes at one moment, for still pictures. {@link #of} records the run once and looks up each moment.
+ * The states of all nodes at one moment, for still pictures. {@link #of} records the run once and
+ * looks up each moment.
  *
  * @param atNanos the moment
  * @param fields the fields that each node reported, in the order of their first appearance
@@ -45,7 +46,10 @@ public record StatesAtMoment(
     /** The versions of an object, and their values as a text; both empty for none. */
     public record Held(HeldVersions versions, String value) {}
 
-    /** The states at several moments, which must be in the order of time, from one pass over the run. */
+    /**
+     * The states at several moments, which must be in the order of time, from one pass over the
+     * run.
+     */
     public static List<StatesAtMoment> of(Run run, List<Long> moments) {
         List<NodeId> parties = new ArrayList<>();
         WordTable words = new WordTable();

@@ -6,9 +6,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records how one value, or a tuple of values, changes over time, as columns of numbers for a film. It keeps the
- * changes (steps) within the film's windows, and the last one before each window. A value is a number, a text, a
- * described object or null; texts are stored as indexes into the table of words.
+ * Records how one value, or a tuple of values, changes over time, as columns of numbers for a film.
+ * It keeps the changes (steps) within the film's windows, and the last one before each window. A
+ * value is a number, a text, a described object or null; texts are stored as indexes into the table
+ * of words.
  */
 final class Track {
     private final RecordingWindows windows;
@@ -17,7 +18,10 @@ final class Track {
     private final Column[] values;
     private long lastNanos;
     private @Nullable Object[] lastValues;
-    /** Whether the last step is not in the columns yet. It is added if a window begins before the next step. */
+    /**
+     * Whether the last step is not in the columns yet. It is added if a window begins before the
+     * next step.
+     */
     private boolean pending;
 
     Track(RecordingWindows windows, WordTable words, int columns) {

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Selects the parts of a long run that a film includes: those around its moments, the most serious ones first. */
+/**
+ * Selects the parts of a long run that a film includes: those around its moments, the most serious
+ * ones first.
+ */
 final class Windows {
     private static final List<String> GRAVEST = List.of("violation", "fault", "leader", "heal");
     /** More windows would be too short to be understood. */
@@ -20,7 +23,10 @@ final class Windows {
 
     private Windows() {}
 
-    /** The windows: a single one if the run has at most {@code maxEvents} events. The last event's window ends with the run. */
+    /**
+     * The windows: a single one if the run has at most {@code maxEvents} events. The last event's
+     * window ends with the run.
+     */
     static List<Window> of(Events events, long endNanos, List<Moment> moments, long maxEvents) {
         long size = events.size();
         if (size <= maxEvents) {
@@ -63,7 +69,10 @@ final class Windows {
         return eventIndexes;
     }
 
-    /** The widest ranges around all these events that together have at most {@code maxEvents} events. Overlapping ranges leave more events for the others. */
+    /**
+     * The widest ranges around all these events that together have at most {@code maxEvents}
+     * events. Overlapping ranges leave more events for the others.
+     */
     private static List<Range> widest(List<Long> eventIndexes, long maxEvents, long size) {
         int longest = (int) Math.min(maxEvents, Integer.MAX_VALUE - 1);
         int tooLong = BinarySearch.first(
@@ -77,7 +86,10 @@ final class Windows {
         return ranges.stream().mapToLong(range -> range.to - range.from).sum();
     }
 
-    /** Ranges with three quarters of their events before the given event, since the causes of a moment matter more than its effects. */
+    /**
+     * Ranges with three quarters of their events before the given event, since the causes of a
+     * moment matter more than its effects.
+     */
     private static List<Range> around(List<Long> eventIndexes, long length, long size) {
         List<Range> ranges = new ArrayList<>();
         for (long eventIndex : eventIndexes) {

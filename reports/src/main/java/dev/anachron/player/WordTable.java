@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Numbers the texts of a film in the order of first use, so that each is stored once and columns hold only its index. */
+/**
+ * Numbers the texts of a film in the order of first use, so that each is stored once and columns
+ * hold only its index.
+ */
 final class WordTable {
     static final int NONE = -1;
 

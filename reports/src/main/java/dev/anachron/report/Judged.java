@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * @param measures the result of every measure, in the order of the catalogue
  * @param expectations the scenario's expectations, in order, and whether they were met
  * @param others what other runs showed
- * @param selected the finding that answers the scenario's question; null before a report has chosen one
+ * @param selected the finding that answers the scenario's question; null before a report has chosen
+ *     one
  */
 public record Judged(
         Scenario.Variant variant,
@@ -164,7 +165,10 @@ public record Judged(
             this(expectation, met, measured, Optional.empty());
         }
 
-        /** Whether this expectation fails the run. One seed cannot refute what is expected only "sometimes". */
+        /**
+         * Whether this expectation fails the run. One seed cannot refute what is expected only
+         * "sometimes".
+         */
         public boolean refuted() {
             return !met
                     && unmeasured.isEmpty()

@@ -11,7 +11,10 @@ import dev.anachron.scenario.Expectation.Relation;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts an expectation about a number, such as {@code elections: "< 5"}, into a promise (a limit), which is then reported like any other. */
+/**
+ * Converts an expectation about a number, such as {@code elections: "< 5"}, into a promise (a
+ * limit), which is then reported like any other.
+ */
 public final class Limits {
     private Limits() {}
 
@@ -47,8 +50,8 @@ public final class Limits {
     }
 
     /**
-     * The demand that is met when an expectation's bound on bad values is exceeded: {@code > 0} for {@code lost-writes: "= 0"}.
-     * Empty if the expectation sets no such bound.
+     * The demand that is met when an expectation's bound on bad values is exceeded: {@code > 0} for
+     * {@code lost-writes: "= 0"}. Empty if the expectation sets no such bound.
      */
     public static Optional<String> exceeded(Expectation expectation) {
         if (!(expectation.demand() instanceof Compares demand

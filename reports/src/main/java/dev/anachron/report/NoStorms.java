@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Checks that a run did not end in a storm, in which nodes keep themselves busy with messages or timers. Every run makes this promise, even unnamed. */
+/**
+ * Checks that a run did not end in a storm, in which nodes keep themselves busy with messages or
+ * timers. Every run makes this promise, even unnamed.
+ */
 public final class NoStorms extends AbstractChecker {
     public static final Checker CHECKER = new NoStorms();
 
@@ -34,7 +37,10 @@ public final class NoStorms extends AbstractChecker {
         return Stream.concat(Checkers.all().stream(), Stream.of(CHECKER)).toList();
     }
 
-    /** The verdicts, with each "holds" changed to "undecided" if a storm stopped the run, since the rest of the run might have broken the promise. */
+    /**
+     * The verdicts, with each "holds" changed to "undecided" if a storm stopped the run, since the
+     * rest of the run might have broken the promise.
+     */
     public static Map<Promise, Verdict> qualified(Map<Promise, Verdict> verdicts, Dossier run) {
         Storm storm = run.trace().aftermath().storm();
         if (storm == null || !storm.stoppedRun()) {

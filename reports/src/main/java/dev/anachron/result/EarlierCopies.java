@@ -33,7 +33,10 @@ public final class EarlierCopies {
         return COPY.matcher(String.valueOf(file.getFileName())).matches();
     }
 
-    /** Copies an earlier scenario or table to a name derived from {@code place}, unless its successor exists and has the same content. */
+    /**
+     * Copies an earlier scenario or table to a name derived from {@code place}, unless its
+     * successor exists and has the same content.
+     */
     static void keep(Path earlier, Path successor, Path place) throws IOException {
         if (!EDITABLE.matcher(String.valueOf(earlier.getFileName())).matches()
                 || !Files.isRegularFile(earlier)

@@ -10,21 +10,27 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether the result in a default output folder belongs to another experiment, and names the folder to which it
- * is then moved: {@code 1} becomes {@code 1-earlier}, with a number if that name is taken. Experiments differ in their
- * <em>origin</em>, a checksum of the input file's path and a sweep's options; editing the file keeps the origin.
+ * Decides whether the result in a default output folder belongs to another experiment, and names
+ * the folder to which it is then moved: {@code 1} becomes {@code 1-earlier}, with a number if that
+ * name is taken. Experiments differ in their <em>origin</em>, a checksum of the input file's path
+ * and a sweep's options; editing the file keeps the origin.
  *
  * <p>Each result is kept once. If two of these folders hold the same one, they are merged.
  */
 public final class EarlierResults {
     private static final String EARLIER = "-earlier";
 
-    /** A result, with the user's files in it, has left one folder for another. Both paths are real. */
+    /**
+     * A result, with the user's files in it, has left one folder for another. Both paths are real.
+     */
     public record Move(Path from, Path to) {}
 
     private EarlierResults() {}
 
-    /** A file's path from the current folder, so that a project may move. For a pipe, which has no path, its text. */
+    /**
+     * A file's path from the current folder, so that a project may move. For a pipe, which has no
+     * path, its text.
+     */
     public static String nameOf(Path file, String text) throws IOException {
         if (!Files.isRegularFile(file)) {
             return text;
@@ -105,7 +111,10 @@ public final class EarlierResults {
         }
     }
 
-    /** Whether a default folder holds a finished result that has another origin than the fresh one, and other content. An unknown origin counts as another. */
+    /**
+     * Whether a default folder holds a finished result that has another origin than the fresh one,
+     * and other content. An unknown origin counts as another.
+     */
     static boolean isOfAnotherOrigin(FolderRule earlier, Path fresh) throws IOException {
         return !InputFiles.origin().isEmpty()
                 && !InputFiles.origin().equals(earlier.written().origin())
@@ -113,7 +122,10 @@ public final class EarlierResults {
                 && !isRepeated(earlier.target(), fresh);
     }
 
-    /** Whether both folders have the same scenario, and sweeps the same runs. Reports on histories have no scenario. */
+    /**
+     * Whether both folders have the same scenario, and sweeps the same runs. Reports on histories
+     * have no scenario.
+     */
     static boolean isRepeated(Path earlier, Path fresh) throws IOException {
         if (!Files.exists(fresh.resolve(ResultFiles.SCENARIO))) {
             return StoredFolders.identity(earlier).equals(StoredFolders.identity(fresh));

@@ -20,7 +20,10 @@ final class FileQueue {
         this.folder = folder;
     }
 
-    /** The place of a file in the queue. The longest files come first, so that the processors end together. */
+    /**
+     * The place of a file in the queue. The longest files come first, so that the processors end
+     * together.
+     */
     private static int rank(String path) {
         return switch (path) {
             case ResultFiles.PAGE, ResultFiles.PAGE_DATA, ResultFiles.TRACE -> 0;

@@ -15,9 +15,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Protects a user's files when a command replaces or deletes a whole output folder: only {@linkplain WrittenFiles
- * Anachron's unchanged files} are deleted. Before the work, it refuses a folder with a user's files at its top level.
- * After the work, it copies the user's other files into the new folder. Files such as {@code .DS_Store} are ignored.
+ * Protects a user's files when a command replaces or deletes a whole output folder: only
+ * {@linkplain WrittenFiles Anachron's unchanged files} are deleted. Before the work, it refuses a
+ * folder with a user's files at its top level. After the work, it copies the user's other files
+ * into the new folder. Files such as {@code .DS_Store} are ignored.
  *
  * @param target the folder's real path
  * @param possible the paths that Anachron's files can have in the folder, with {@code /}
@@ -57,7 +58,10 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
         return rule;
     }
 
-    /** As {@link #of}, but also refuses a folder with a user's files at its top. It is called before the work. */
+    /**
+     * As {@link #of}, but also refuses a folder with a user's files at its top. It is called before
+     * the work.
+     */
     static FolderRule check(Path givenPath, String kind, WrittenFiles.Names ours)
             throws CannotWriteException {
         try {
@@ -131,7 +135,10 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
         return target.relativize(file).toString().replace(File.separatorChar, '/');
     }
 
-    /** Lists the files of the folder that will replace this one, and copies a repeated scenario into it. */
+    /**
+     * Lists the files of the folder that will replace this one, and copies a repeated scenario into
+     * it.
+     */
     void list(Path fresh, List<String> paths) throws IOException {
         WrittenFiles list = written.forFolder(fresh);
         for (String path : paths) {
@@ -155,7 +162,10 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
         list.store();
     }
 
-    /** Keeps a copy of each file that the user may have edited, in the folder that will replace this one. */
+    /**
+     * Keeps a copy of each file that the user may have edited, in the folder that will replace this
+     * one.
+     */
     void keepEditableIn(Path fresh) throws IOException {
         for (String path : written.paths()) {
             if (!stays(path) && written.isKnownByName(path) && !path.startsWith(UNFINISHED)) {
@@ -202,7 +212,10 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
                         && Files.mismatch(one, other) < 0;
     }
 
-    /** Copies the user's files into the folder that will replace this one, and fails if one has the name of a new file. */
+    /**
+     * Copies the user's files into the folder that will replace this one, and fails if one has the
+     * name of a new file.
+     */
     void keepOthersIn(Path fresh) throws IOException {
         for (Path other : userFiles(target)) {
             Path place = fresh.resolve(pathOf(other));

@@ -28,12 +28,18 @@ import java.util.stream.Stream;
  */
 final class FreshFolder implements AutoCloseable {
     private final Path target;
-    /** The path from which the names of hidden work folders inside the target are derived, for a target that cannot be renamed. */
+    /**
+     * The path from which the names of hidden work folders inside the target are derived, for a
+     * target that cannot be renamed.
+     */
     private final Path stagingBase;
 
     private volatile Path fresh;
     private final ShutdownHook cleaner;
-    /** All writers have the read lock. The clean-up after an interruption takes the write lock, and no writer continues after it. */
+    /**
+     * All writers have the read lock. The clean-up after an interruption takes the write lock, and
+     * no writer continues after it.
+     */
     private final ReadWriteLock writing = new ReentrantReadWriteLock();
 
     private final Queue<String> paths = new ConcurrentLinkedQueue<>();
@@ -52,7 +58,9 @@ final class FreshFolder implements AutoCloseable {
         this.cleaner = ShutdownHook.add(this::end);
     }
 
-    /** The names of the files in a folder, in alphabetical order; none if there is no such folder. */
+    /**
+     * The names of the files in a folder, in alphabetical order; none if there is no such folder.
+     */
     static List<String> names(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
@@ -64,7 +72,9 @@ final class FreshFolder implements AutoCloseable {
         }
     }
 
-    /** Cleans up when Java ends, or when a file could not be written. All other writes fail then. */
+    /**
+     * Cleans up when Java ends, or when a file could not be written. All other writes fail then.
+     */
     void end() {
         ended = true;
         writing.writeLock().lock();
@@ -109,7 +119,10 @@ final class FreshFolder implements AutoCloseable {
         });
     }
 
-    /** Creates the new folder beside the target, or inside it if the target is a mount point. Only a rename recognises every mount point, since one may be on the same disk as its parent. */
+    /**
+     * Creates the new folder beside the target, or inside it if the target is a mount point. Only a
+     * rename recognises every mount point, since one may be on the same disk as its parent.
+     */
     private Path besideIfPossible() throws IOException {
         Path inTarget = Files.createDirectory(Leftovers.fresh(stagingBase));
         try {

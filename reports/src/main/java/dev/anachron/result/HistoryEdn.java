@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
  * Writes {@code history.edn}: the clients' operations in Jepsen's format, one map per line, in the
  * order in which they happened. {@code :time} is nanoseconds from the start of the run.
  *
- * <p>Operations have the names that Jepsen's checkers and Knossos' models know ({@code knossos.model}): an insertion
- * into a set is an {@code :add}, a deletion writes {@code nil}, and to put something where nothing is compares with
- * {@code nil} and sets. A counter begins with 0, and to take something out of an empty queue fails with the
- * error {@code :empty}.
+ * <p>Operations have the names that Jepsen's checkers and Knossos' models know
+ * ({@code knossos.model}): an insertion into a set is an {@code :add}, a deletion writes
+ * {@code nil}, and to put something where nothing is compares with {@code nil} and sets. A counter
+ * begins with 0, and to take something out of an empty queue fails with the error {@code :empty}.
  *
  * <p>A history of one object has plain values: {@code :value 3}. One of several objects has
  * Jepsen's independent tuples: {@code :value ["x" 3]}. An operation still open at the end has no
@@ -39,16 +39,20 @@ import java.util.stream.Collectors;
  * {@code :info} lines of the process {@code :nemesis}, and final reads have {@code :final? true},
  * as in Maelstrom.
  *
- * <p>Beside Jepsen's words, {@code :client} says whose session it is (a client goes on under a new process after an
- * {@code :info}), {@code :version} which write is behind an answer, and {@code :node} who gave it. A first line with
- * {@code :leaderless true} says that these versions are no positions in a log. So this file is judged like the run.
+ * <p>Beside Jepsen's words, {@code :client} says whose session it is (a client goes on under a new
+ * process after an {@code :info}), {@code :version} which write is behind an answer, and
+ * {@code :node} who gave it. A first line with {@code :leaderless true} says that these versions
+ * are no positions in a log. So this file is judged like the run.
  *
  * <p>If a history has only one object, its name is omitted.
  */
 public final class HistoryEdn {
     private final Run run;
     private final boolean hasSeveralKeys;
-    /** The initial values that Jepsen's and Knossos' checkers expect. For counters and sets this is not {@code nil}. */
+    /**
+     * The initial values that Jepsen's and Knossos' checkers expect. For counters and sets this is
+     * not {@code nil}.
+     */
     private final Map<String, String> initialValues = new HashMap<>();
     /** Whether all objects are sets. */
     private final boolean onlySets;
@@ -130,7 +134,10 @@ public final class HistoryEdn {
                 token(command) + lease(command) + client(operation) + finalMark(operation));
     }
 
-    /** The mark on an {@code :acquire} which says that leases can expire, for a history in which no lock is released; otherwise empty. */
+    /**
+     * The mark on an {@code :acquire} which says that leases can expire, for a history in which no
+     * lock is released; otherwise empty.
+     */
     private String lease(Command command) {
         return neverReleased && command instanceof Command.Acquire ? ", :token :leased" : "";
     }
@@ -195,7 +202,10 @@ public final class HistoryEdn {
         return Integer.toString(operation.process());
     }
 
-    /** The name of a command. If there are also other objects, only the name distinguishes an insertion into a set from an addition to a counter. */
+    /**
+     * The name of a command. If there are also other objects, only the name distinguishes an
+     * insertion into a set from an addition to a counter.
+     */
     private String function(Command command) {
         return switch (command) {
             case Command.Insert _ -> onlySets ? "add" : command.function();

@@ -34,7 +34,10 @@ public final class HistoryFolder {
         return "a report on '" + name + "'";
     }
 
-    /** The files of an earlier report whose list has no checksums. Such a list has the history's name in its first line. */
+    /**
+     * The files of an earlier report whose list has no checksums. Such a list has the history's
+     * name in its first line.
+     */
     private static List<String> listed(Path folder, String name)
             throws IOException, CannotWriteException {
         if (WrittenFiles.hasChecksums(folder)) {

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * The verdicts on a history without a run, for programs. The components are those of {@code result.json}.
+ * The verdicts on a history without a run, for programs. The components are those of
+ * {@code result.json}.
  *
  * @param format the format of the history's file
  * @param model the model of the history's objects

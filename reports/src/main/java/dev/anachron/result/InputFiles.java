@@ -46,7 +46,10 @@ public final class InputFiles implements AutoCloseable {
         current().read.add(file);
     }
 
-    /** Marks a scenario that runs unchanged. The result around that file may be replaced, and the file stays. */
+    /**
+     * Marks a scenario that runs unchanged. The result around that file may be replaced, and the
+     * file stays.
+     */
     public static void addRepeated(Path scenario) {
         current().repeated.add(scenario);
     }
@@ -86,7 +89,9 @@ public final class InputFiles implements AutoCloseable {
                 .anyMatch(realPaths(current().repeated)::contains);
     }
 
-    /** Whether the command changes a copy of the folder's scenario, such as the copy in a kept test. */
+    /**
+     * Whether the command changes a copy of the folder's scenario, such as the copy in a kept test.
+     */
     public static boolean changesCopyOf(Path folder) throws IOException {
         Path scenario = folder.resolve(ResultFiles.SCENARIO);
         for (Path input :

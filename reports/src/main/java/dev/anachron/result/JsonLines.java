@@ -34,11 +34,12 @@ import tools.jackson.core.JsonGenerator;
  * {@code add}, {@code cas}, {@code acquire}, {@code release}), {@code key}, {@code argument} (as
  * text, null for a read), {@code token} (for a write under a lock only: its fencing token),
  * {@code invokedNanos}, {@code returnedNanos} (null when the run ended first), {@code outcome}
- * ({@code ok}, {@code fail}, {@code info}), {@code value} (number, truth value, the token of a lock, or null),
- * {@code version} (the write behind the value, {@code position@epoch}, null when unknown),
- * {@code position} (how far the answering replica had applied, likewise) and {@code servedBy}. A transaction without an answer has {@code aborted} if the store aborted it. The first line also
- * says what holds for the whole run: {@code leaderless} if versions are no positions in a log, and
- * {@code lastFaultNanos} if there were faults.
+ * ({@code ok}, {@code fail}, {@code info}), {@code value} (number, truth value, the token of a
+ * lock, or null), {@code version} (the write behind the value, {@code position@epoch}, null when
+ * unknown), {@code position} (how far the answering replica had applied, likewise) and
+ * {@code servedBy}. A transaction without an answer has {@code aborted} if the store aborted it.
+ * The first line also says what holds for the whole run: {@code leaderless} if versions are no
+ * positions in a log, and {@code lastFaultNanos} if there were faults.
  *
  * <p>{@code trace.jsonl}, one event per line in order: {@code atNanos}, {@code kind}, {@code
  * place}, {@code text} (see {@link TraceEvent#storedText}); for messages also {@code id}, {@code
@@ -50,7 +51,10 @@ import tools.jackson.core.JsonGenerator;
 public final class JsonLines {
     private JsonLines() {}
 
-    /** {@code history.jsonl} of a run, which also knows which transactions without an answer were aborted. */
+    /**
+     * {@code history.jsonl} of a run, which also knows which transactions without an answer were
+     * aborted.
+     */
     static Content history(Run run) {
         return history(run.history(), Recorded.aborted(run.history(), run.trace()));
     }

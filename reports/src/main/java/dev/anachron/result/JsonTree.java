@@ -14,8 +14,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads a text into the tree that Jackson's mapper would make. It uses the parser alone, since a mapper
- * takes longer to start than a thousand operations take to read.
+ * Reads a text into the tree that Jackson's mapper would make. It uses the parser alone, since a
+ * mapper takes longer to start than a thousand operations take to read.
  */
 public record JsonTree(JsonParser json, boolean strict) {
     private static final JsonFactory PARSERS = new JsonFactory();
@@ -29,7 +29,8 @@ public record JsonTree(JsonParser json, boolean strict) {
     }
 
     /**
-     * The one value of a text; a missing node if the text is blank. Of two equal keys, the later counts.
+     * The one value of a text; a missing node if the text is blank. Of two equal keys, the later
+     * counts.
      *
      * @throws JacksonException if it is not JSON
      */

@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Writes, finds and reads regression tests that are made from results. Such a test is a folder small enough for a
- * repository: {@code scenario.yaml}, {@code expected.json} with the verdicts and the hash of each variant, and the
- * compressed events of each variant, which show where another run first differs.
+ * Writes, finds and reads regression tests that are made from results. Such a test is a folder
+ * small enough for a repository: {@code scenario.yaml}, {@code expected.json} with the verdicts and
+ * the hash of each variant, and the compressed events of each variant, which show where another run
+ * first differs.
  *
  * @param expected the expected result
  */
@@ -83,7 +84,10 @@ public record KeptTest(StoredResult expected) {
         write(folder, result.scenario(), files, force);
     }
 
-    /** The beginning of {@code result.json}, without parts that would only distract in a comparison of versions. */
+    /**
+     * The beginning of {@code result.json}, without parts that would only distract in a comparison
+     * of versions.
+     */
     private static JsonObject expected(StoredResult result) {
         JsonObject node = new JsonObject();
         node.put("format", ResultJson.FORMAT);
@@ -111,7 +115,10 @@ public record KeptTest(StoredResult expected) {
         };
     }
 
-    /** Whether two files of a test say the same. Events are compared one by one, since packing and omissions may differ. */
+    /**
+     * Whether two files of a test say the same. Events are compared one by one, since packing and
+     * omissions may differ.
+     */
     private static boolean hasSameContent(Path kept, Path fresh) throws IOException {
         if (!kept.toString().endsWith(EVENTS)) {
             return Files.mismatch(kept, fresh) < 0;

@@ -8,7 +8,10 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names the hidden files and folders that exist while a target is replaced, and removes those that a killed process left. */
+/**
+ * Names the hidden files and folders that exist while a target is replaced, and removes those that
+ * a killed process left.
+ */
 final class Leftovers {
     private static final String NEW = "new";
     private static final String OLD = "old";
@@ -30,7 +33,10 @@ final class Leftovers {
                 "." + target.getFileName() + "." + ProcessHandle.current().pid() + "." + ending);
     }
 
-    /** Removes what ended processes left of this target. Other targets are left alone, since a process on another machine may be writing them. */
+    /**
+     * Removes what ended processes left of this target. Other targets are left alone, since a
+     * process on another machine may be writing them.
+     */
     static void removeBeside(Path target) {
         Pattern leftover = Pattern.compile(Pattern.quote("." + target.getFileName() + ".")
                 + "(\\d{1,10})\\.(" + NEW + "|" + OLD + ")");
@@ -49,7 +55,10 @@ final class Leftovers {
         }
     }
 
-    /** Whether a folder is a user's backup, such as {@code .out.20260101.old}. A retired folder has a shorter number, and Anachron's files. */
+    /**
+     * Whether a folder is a user's backup, such as {@code .out.20260101.old}. A retired folder has
+     * a shorter number, and Anachron's files.
+     */
     private static boolean isBackup(Path folder, Matcher parts) {
         return parts.group(2).equals(OLD)
                 && (parts.group(1).length() >= "yyyymmdd".length()

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Writes and deletes single files in an output folder that may also hold a user's files. It replaces only files that
- * the folder's {@link WrittenFiles} list shows as Anachron's and unchanged, and keeps that list up to date.
+ * Writes and deletes single files in an output folder that may also hold a user's files. It
+ * replaces only files that the folder's {@link WrittenFiles} list shows as Anachron's and
+ * unchanged, and keeps that list up to date.
  */
 public final class ListedFolder {
     private final Path folder;
@@ -62,7 +63,10 @@ public final class ListedFolder {
         }
     }
 
-    /** Moves finished files to their paths. The list has both checksums meanwhile, so that a crash leaves no file that seems changed. */
+    /**
+     * Moves finished files to their paths. The list has both checksums meanwhile, so that a crash
+     * leaves no file that seems changed.
+     */
     void take(Map<String, Path> staged) throws IOException, CannotWriteException {
         WrittenFiles written = checked(staged.keySet());
         WrittenFiles fresh = written.forFolder(folder);
@@ -101,7 +105,10 @@ public final class ListedFolder {
         }
     }
 
-    /** Call after the last write of a file that is written in several stages. It deletes the file's backup copy if both now have the same content. */
+    /**
+     * Call after the last write of a file that is written in several stages. It deletes the file's
+     * backup copy if both now have the same content.
+     */
     public void complete(String path) throws CannotWriteException {
         try {
             EarlierCopies.dropIfEqual(folder.resolve(path));

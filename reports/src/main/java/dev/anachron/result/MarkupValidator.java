@@ -5,7 +5,10 @@ import dev.anachron.page.VariantView;
 
 import java.util.regex.Pattern;
 
-/** Checks that text which a page includes without escaping has the form that Anachron writes. A stored page may come from an untrusted source. */
+/**
+ * Checks that text which a page includes without escaping has the form that Anachron writes. A
+ * stored page may come from an untrusted source.
+ */
 final class MarkupValidator {
     private static final Pattern FILM = Pattern.compile("[A-Za-z0-9+/=]*");
     private static final Pattern TAG = Pattern.compile("<[^>]*>?");

@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
-/** Writes {@code report.json} as {@link ReportJson} reads it. It avoids Jackson's mapper, which fails beside the annotations of a project's own Jackson 2. */
+/**
+ * Writes {@code report.json} as {@link ReportJson} reads it. It avoids Jackson's mapper, which
+ * fails beside the annotations of a project's own Jackson 2.
+ */
 final class PageDataWriter {
     /** Types with thousands of objects, written as arrays of values without keys. */
     static final Set<Class<?>> ROWS = Set.of(
@@ -47,7 +50,8 @@ final class PageDataWriter {
     /**
      * The data of a page.
      *
-     * @param request the data with which the page runs the scenario itself, as JSON; empty if it cannot
+     * @param request the data with which the page runs the scenario itself, as JSON; empty if it
+     *     cannot
      */
     static Content content(PageView page, String request) {
         Map<String, Object> file = new LinkedHashMap<>();

@@ -57,7 +57,10 @@ public final class PairedLines {
         return second;
     }
 
-    /** Whether {@code brief} is {@code whole} with some facts left out, and its lines state exactly the number of omitted facts. */
+    /**
+     * Whether {@code brief} is {@code whole} with some facts left out, and its lines state exactly
+     * the number of omitted facts.
+     */
     private static boolean abbreviates(List<TraceLine> brief, List<TraceLine> whole) {
         long omitted = 0;
         int wholeIndex = 0;

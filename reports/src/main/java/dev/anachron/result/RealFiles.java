@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The files of a comparison with real servers: its page and numbers, and a folder for each real run. */
+/**
+ * The files of a comparison with real servers: its page and numbers, and a folder for each real
+ * run.
+ */
 public final class RealFiles {
     static final String COMPARISON = "comparison.json";
     private static final int FORMAT = 1;

@@ -128,11 +128,14 @@ public final class RenderedFiles {
     }
 
     private void add(String folder, Map<String, Supplier<Drawing>> drawings) {
-        var chosen = drawings.entrySet().stream().filter(entry -> rendering.has(entry.getKey())).toList();
+        var chosen = drawings.entrySet().stream()
+                .filter(entry -> rendering.has(entry.getKey()))
+                .toList();
         List<Supplier<Drawing>> distinct =
                 chosen.stream().map(Map.Entry::getValue).distinct().toList();
-        List<LazyPng> pngs =
-                rendering.hasAll() ? sheet.add(distinct) : distinct.stream().map(LazyPng::new).toList();
+        List<LazyPng> pngs = rendering.hasAll()
+                ? sheet.add(distinct)
+                : distinct.stream().map(LazyPng::new).toList();
         for (var picture : chosen) {
             add(
                     folder,

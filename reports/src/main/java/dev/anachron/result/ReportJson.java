@@ -38,7 +38,10 @@ import tools.jackson.databind.node.ObjectNode;
  * other programs.
  */
 public final class ReportJson {
-    /** The version of the format. Every change increases it, and needs a step in {@link ReportMigration}. */
+    /**
+     * The version of the format. Every change increases it, and needs a step in
+     * {@link ReportMigration}.
+     */
     static final int FORMAT = 9;
 
     static final String FORMAT_KEY = "format";
@@ -131,9 +134,12 @@ public final class ReportJson {
     }
 
     private static boolean belongs(PageView page, StoredResult result) {
-        List<String> hashes =
-                page.variants().stream().map(variant -> variant.row().name() + " " + variant.hash()).toList();
-        return result.variants().stream().map(variant -> variant.name() + " " + variant.traceHash()).toList()
+        List<String> hashes = page.variants().stream()
+                .map(variant -> variant.row().name() + " " + variant.hash())
+                .toList();
+        return result.variants().stream()
+                .map(variant -> variant.name() + " " + variant.traceHash())
+                .toList()
                 .equals(hashes);
     }
 

@@ -8,13 +8,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns the page of a {@code report.json} of an earlier format into one of format 9, which only adds the rank of grown timeouts. */
+/**
+ * Turns the page of a {@code report.json} of an earlier format into one of format 9, which only
+ * adds the rank of grown timeouts.
+ */
 final class ReportMigration {
     static final int OLDEST = 4;
 
     private static final Pattern CLASSES = Pattern.compile(" class=\"([^\"]*)\"");
 
-    /** The values that formats 4 and 5 may lack. The item of an array describes every item of the stored array. */
+    /**
+     * The values that formats 4 and 5 may lack. The item of an array describes every item of the
+     * stored array.
+     */
     private static final String DEFAULTS = """
             {"subject": {"name": "", "words": ""}, "pictured": {"anchor": ""},
              "table": {"parts": [], "notes": [], "common": {"lines": []}},
@@ -46,7 +52,9 @@ final class ReportMigration {
 
     private ReportMigration() {}
 
-    /** Changes the page in place. Damaged parts stay as they are, so that the reader refuses them. */
+    /**
+     * Changes the page in place. Damaged parts stay as they are, so that the reader refuses them.
+     */
     static void apply(ObjectNode page, int format) {
         if (format < 6) {
             toFormat6(page);
@@ -154,7 +162,10 @@ final class ReportMigration {
         }
     }
 
-    /** Without marks, the leading columns hold words and no cell shows harm. A minor number is a number. */
+    /**
+     * Without marks, the leading columns hold words and no cell shows harm. A minor number is a
+     * number.
+     */
     private static void markColumns(ObjectNode table) {
         ArrayNode kinds = table.arrayNode();
         for (int column = 0; column < table.path("headings").size(); column++) {
@@ -169,7 +180,10 @@ final class ReportMigration {
         table.withObject("/marks").set("kinds", kinds);
     }
 
-    /** Format 4 may describe a variant in lists of their own: its changes, and how its system departed from the vendor's. */
+    /**
+     * Format 4 may describe a variant in lists of their own: its changes, and how its system
+     * departed from the vendor's.
+     */
     private static void moveToStory(
             ObjectNode row, String key, String list, String separator, String sentence) {
         String items = row.path(key)

@@ -11,7 +11,10 @@ import java.util.concurrent.ForkJoinTask;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A result folder whose first files are written while the others are still being made. Unless it is finished, nothing of it stays. */
+/**
+ * A result folder whose first files are written while the others are still being made. Unless it is
+ * finished, nothing of it stays.
+ */
 public final class ResultDraft implements AutoCloseable {
     private final Path folder;
     private final String kind;
@@ -19,7 +22,10 @@ public final class ResultDraft implements AutoCloseable {
     private final FreshFolder fresh;
     private final List<Started> started = new ArrayList<>();
 
-    /** Why the folder could not be created; null if it was. The failure is reported at the end, so that the verdicts come first. */
+    /**
+     * Why the folder could not be created; null if it was. The failure is reported at the end, so
+     * that the verdicts come first.
+     */
     private @Nullable IOException failure;
 
     private record Started(FileQueue queue, ForkJoinTask<?> task) {}

@@ -32,7 +32,10 @@ public final class ResultFiles {
 
     private ResultFiles() {}
 
-    /** The files that need no page. If there are several variants, the files of each are in a folder with its name. */
+    /**
+     * The files that need no page. If there are several variants, the files of each are in a folder
+     * with its name.
+     */
     public static SortedMap<String, Content> ofRuns(Report report, ScenarioTexts texts) {
         SortedMap<String, Content> files = ofVerdicts(report, texts);
         boolean several = report.variants().size() > 1;
@@ -67,7 +70,8 @@ public final class ResultFiles {
     /**
      * The page with its data and pictures.
      *
-     * @param request the data with which the page runs the scenario itself, as JSON; empty if it cannot
+     * @param request the data with which the page runs the scenario itself, as JSON; empty if it
+     *     cannot
      */
     public static SortedMap<String, Content> ofPage(
             Report report, String request, Rendering rendering) {

@@ -30,7 +30,9 @@ public final class ResultFolder {
         return new ResultDraft(folder, KIND, _ -> filesOfResult(folder, scenario));
     }
 
-    /** Writes the page and pictures of a result again: all of them or none. All other files stay. */
+    /**
+     * Writes the page and pictures of a result again: all of them or none. All other files stay.
+     */
     public static void renew(StoredResult stored, SortedMap<String, Content> files)
             throws CannotWriteException {
         ListedFolder listed = new ListedFolder(stored.folder(), KIND, ResultFiles.paths(stored));
@@ -72,8 +74,9 @@ public final class ResultFolder {
     }
 
     /**
-     * The nearest existing ancestor of a folder, which is most probably on the same disk. If the ancestor is
-     * write-protected, as the root of a container is, and the folder exists, this is the folder itself.
+     * The nearest existing ancestor of a folder, which is most probably on the same disk. If the
+     * ancestor is write-protected, as the root of a container is, and the folder exists, this is
+     * the folder itself.
      */
     public static Path nearest(Path folder) throws CannotWriteException {
         Path above = nearestAbove(resolved(folder), Files::exists);

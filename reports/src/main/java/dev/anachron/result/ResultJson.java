@@ -271,7 +271,10 @@ public final class ResultJson {
         return node;
     }
 
-    /** The faults that the violation needs, if this was examined. Numbers are indexes of {@code faults}, from 0. */
+    /**
+     * The faults that the violation needs, if this was examined. Numbers are indexes of
+     * {@code faults}, from 0.
+     */
     private static JsonObject blame(Blame blame) {
         JsonObject node = new JsonObject();
         node.put("promise", blame.promise().key());
@@ -288,7 +291,10 @@ public final class ResultJson {
         return node;
     }
 
-    /** The messages that would have prevented the violation, if this was examined. Numbers are those of {@code id} in {@code trace.jsonl}. */
+    /**
+     * The messages that would have prevented the violation, if this was examined. Numbers are those
+     * of {@code id} in {@code trace.jsonl}.
+     */
     private static JsonObject missed(Missed missed) {
         JsonObject node = new JsonObject();
         JsonArray without = node.putArray("missed");
@@ -328,7 +334,10 @@ public final class ResultJson {
         }
     }
 
-    /** Adds a suspect: the index of a fault, or the name of a wrong clock, which is not among the faults. */
+    /**
+     * Adds a suspect: the index of a fault, or the name of a wrong clock, which is not among the
+     * faults.
+     */
     private static void add(JsonArray to, Blame.Suspect suspect) {
         if (suspect.report() == Blame.Suspect.NO_REPORT) {
             to.add(suspect.fault().what());

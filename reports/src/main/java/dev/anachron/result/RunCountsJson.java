@@ -15,7 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** Writes and reads the key {@code requests} of a line of {@code sweep.jsonl}: a run's request counts and latency histograms, by clients and phase. */
+/**
+ * Writes and reads the key {@code requests} of a line of {@code sweep.jsonl}: a run's request
+ * counts and latency histograms, by clients and phase.
+ */
 final class RunCountsJson {
     private RunCountsJson() {}
 
@@ -61,7 +64,9 @@ final class RunCountsJson {
     static RunCounts read(JsonNode node) {
         return new RunCounts(
                 node.required("phases").valueStream().map(RunCountsJson::phase).toList(),
-                SweepJson.texts(node.required("faults")).stream().map(FaultType::valueOf).toList(),
+                SweepJson.texts(node.required("faults")).stream()
+                        .map(FaultType::valueOf)
+                        .toList(),
                 node.required("transactions").asBoolean(),
                 node.required("knowsLosses").asBoolean());
     }

@@ -3,7 +3,10 @@ package dev.anachron.result;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Adds, removes and reads the header comment of a stored scenario. It names Anachron's version and the format, so that any copy can be migrated. */
+/**
+ * Adds, removes and reads the header comment of a stored scenario. It names Anachron's version and
+ * the format, so that any copy can be migrated.
+ */
 public final class ScenarioHeader {
     /** The format of today's scenarios, in files and in links. */
     public static final int FORMAT = 5;

@@ -19,7 +19,9 @@ public final class StoredFolders {
 
     private StoredFolders() {}
 
-    /** Whether a system keeps this folder at the top of a disk, or Anachron prepares a result in it. */
+    /**
+     * Whether a system keeps this folder at the top of a disk, or Anachron prepares a result in it.
+     */
     static boolean staysInMountPoint(Path folder) {
         return OF_MOUNT_POINT.matcher(String.valueOf(folder.getFileName())).matches();
     }
@@ -30,7 +32,10 @@ public final class StoredFolders {
                 && !Files.isDirectory(file);
     }
 
-    /** A text that is equal for folders with the same runs or findings; empty if the folder has none. */
+    /**
+     * A text that is equal for folders with the same runs or findings; empty if the folder has
+     * none.
+     */
     public static String identity(Path folder) {
         try {
             for (String name : List.of(

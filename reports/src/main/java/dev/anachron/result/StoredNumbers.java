@@ -8,11 +8,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Migrates the page data of a {@code report.json} up to format 6. Those formats kept numbers in each variant's row, in
- * {@code comparison} and in {@code sides}; this class moves them all into {@code table.parts}.
+ * Migrates the page data of a {@code report.json} up to format 6. Those formats kept numbers in
+ * each variant's row, in {@code comparison} and in {@code sides}; this class moves them all into
+ * {@code table.parts}.
  */
 final class StoredNumbers {
-    /** The JSON pointer of each number within a variant's row, with the heading of its new column. */
+    /**
+     * The JSON pointer of each number within a variant's row, with the heading of its new column.
+     */
     private static final List<Map.Entry<String, String>> CELLS = List.of(
             Map.entry("/asked/word", "asked promise"),
             Map.entry("/linearizable/word", "linearizable"),

@@ -5,14 +5,18 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Renames the percentiles of latency in stored data. In format 1 of results and sweeps, up to format 6 of reports and up to
- * format 3 of scenarios, the measure {@code latency.read.p99} counted only answered requests.
+ * Renames the percentiles of latency in stored data. In format 1 of results and sweeps, up to
+ * format 6 of reports and up to format 3 of scenarios, the measure {@code latency.read.p99} counted
+ * only answered requests.
  */
 public final class StoredPercentiles {
     private static final String KIND = "latency\\.(read|write)\\.";
     private static final String PERCENTILE = "(p[0-9]+|max)";
 
-    /** A key of {@code expect} or {@code published}. A percentile in {@code about} has always counted every request. */
+    /**
+     * A key of {@code expect} or {@code published}. A percentile in {@code about} has always
+     * counted every request.
+     */
     private static final Pattern KEY =
             Pattern.compile(KIND + "(?=" + PERCENTILE + "(@[^\\s:,{}]+)?[\"']? *:)");
 

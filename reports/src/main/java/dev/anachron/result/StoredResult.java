@@ -36,7 +36,10 @@ public record StoredResult(
         long seed,
         List<Variant> variants,
         List<JarChecksum> jars) {
-    /** The names that scenarios allow for variants. No other name is accepted, since it could lead out of the folder. */
+    /**
+     * The names that scenarios allow for variants. No other name is accepted, since it could lead
+     * out of the folder.
+     */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
 
     /**
@@ -57,7 +60,9 @@ public record StoredResult(
             SortedMap<String, String> numbers) {
 
         public List<String> broken() {
-            return verdicts.keySet().stream().filter(checker -> "invalid".equals(verdicts.get(checker))).toList();
+            return verdicts.keySet().stream()
+                    .filter(checker -> "invalid".equals(verdicts.get(checker)))
+                    .toList();
         }
 
         /**
@@ -100,7 +105,10 @@ public record StoredResult(
                 MadeBy.jars(node));
     }
 
-    /** Reads, by measure, the availability and the stale reads that every result states; NaN if they were unknown. */
+    /**
+     * Reads, by measure, the availability and the stale reads that every result states; NaN if they
+     * were unknown.
+     */
     public SortedMap<Subject, Double> figures(Variant variant) throws DamagedResultException {
         SortedMap<Subject, Double> figures = new TreeMap<>(Subject.BY_KEY);
         Path file = folder.resolve(ResultFiles.RESULT);
@@ -118,7 +126,10 @@ public record StoredResult(
         return figures;
     }
 
-    /** The measures and promises whose expectations failed; none for a kept test, which does not store them. */
+    /**
+     * The measures and promises whose expectations failed; none for a kept test, which does not
+     * store them.
+     */
     public List<String> unmet(Variant variant) throws DamagedResultException {
         Path file = folder.resolve(ResultFiles.RESULT);
         return !Files.isRegularFile(file)
@@ -158,7 +169,9 @@ public record StoredResult(
      * @param name null for the first
      */
     public Variant variant(@Nullable String name) throws DamagedResultException {
-        return variants.stream().filter(variant -> name == null || variant.name().equals(name)).findFirst()
+        return variants.stream()
+                .filter(variant -> name == null || variant.name().equals(name))
+                .findFirst()
                 .orElseThrow(() -> new DamagedResultException(folder + ": has no variant '" + name
                         + "'; expected one of "
                         + variants.stream().map(Variant::name).collect(Collectors.joining(", "))));

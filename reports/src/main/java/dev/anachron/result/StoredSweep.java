@@ -45,7 +45,10 @@ public record StoredSweep(Path folder, Design design) {
         }
     }
 
-    /** If {@code summary.json} has no {@code inputs}, the checksum of the stored scenario takes their place. */
+    /**
+     * If {@code summary.json} has no {@code inputs}, the checksum of the stored scenario takes
+     * their place.
+     */
     public Design.Inputs inputs() throws CannotWriteException {
         try {
             return design.inputs().scenario().isEmpty()

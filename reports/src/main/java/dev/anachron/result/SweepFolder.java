@@ -101,7 +101,9 @@ public final class SweepFolder implements AutoCloseable {
         return begin(named, design, resume ? Start.RESUME : Start.FRESH);
     }
 
-    /** Begins a merge. It starts over if an earlier one was killed, since its parts have all runs. */
+    /**
+     * Begins a merge. It starts over if an earlier one was killed, since its parts have all runs.
+     */
     public static SweepFolder beginMerge(Path named, Design design) throws CannotWriteException {
         return begin(named, design, Start.MERGE);
     }
@@ -128,7 +130,10 @@ public final class SweepFolder implements AutoCloseable {
         }
     }
 
-    /** Checks that no other process runs this sweep. The system releases the lock of a process that has ended in any way. */
+    /**
+     * Checks that no other process runs this sweep. The system releases the lock of a process that
+     * has ended in any way.
+     */
     private void lock() throws IOException, CannotWriteException {
         if (lockFile != null) {
             return;
@@ -307,8 +312,8 @@ public final class SweepFolder implements AutoCloseable {
     }
 
     /**
-     * The number of lines before the first one that is damaged, or missing. The last line may be incomplete if the program
-     * was killed. All runs from there on are made again.
+     * The number of lines before the first one that is damaged, or missing. The last line may be
+     * incomplete if the program was killed. All runs from there on are made again.
      */
     private long validLines(Path file) throws IOException {
         long lines = 0;
@@ -384,7 +389,10 @@ public final class SweepFolder implements AutoCloseable {
         finishedSeeds++;
     }
 
-    /** Adds the next run of a cell. Its file is closed again, since a system allows fewer open files than a sweep has cells. */
+    /**
+     * Adds the next run of a cell. Its file is closed again, since a system allows fewer open files
+     * than a sweep has cells.
+     */
     public void add(int cell, RunLine run) {
         try {
             Files.writeString(file(cell), SweepJson.line(run) + "\n", StandardOpenOption.APPEND);

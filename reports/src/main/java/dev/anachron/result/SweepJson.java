@@ -50,9 +50,9 @@ import tools.jackson.databind.JsonNode;
  * come), {@code unmet} (expectations, with what was measured); of the others {@code why}; of all
  * {@code replay}, the command that makes its result.
  *
- * <p>{@code summary.json}: what was to run, and for each cell the share of runs that broke a promise with
- * its 95 % interval, every measure over the seeds, the expectations, and what differs from the first variant
- * seed by seed.
+ * <p>{@code summary.json}: what was to run, and for each cell the share of runs that broke a
+ * promise with its 95 % interval, every measure over the seeds, the expectations, and what differs
+ * from the first variant seed by seed.
  */
 public final class SweepJson {
     /** The version of the format. Only a change that breaks readers increases it. */

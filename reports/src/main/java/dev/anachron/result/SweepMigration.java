@@ -12,7 +12,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns the files of a sweep from format 1 into format 2. A line of format 1 names no format, and may lack fields. */
+/**
+ * Turns the files of a sweep from format 1 into format 2. A line of format 1 names no format, and
+ * may lack fields.
+ */
 final class SweepMigration {
     private static final String SENT = ".sent.";
 
@@ -48,11 +51,16 @@ final class SweepMigration {
         return line;
     }
 
-    /** Fills in {@code table.outage}. In format 1, an outage of only some requests is a separate number; it is preferred, since the measure may be shorter. */
+    /**
+     * Fills in {@code table.outage}. In format 1, an outage of only some requests is a separate
+     * number; it is preferred, since the measure may be shorter.
+     */
     private static void addOutage(JsonNode line) {
         String name = Measures.OUTAGE.key();
         ObjectNode numbers = line.withObject("/table/numbers");
-        String partial = numbers.propertyNames().stream().filter(key -> key.startsWith(name + ".")).findFirst()
+        String partial = numbers.propertyNames().stream()
+                .filter(key -> key.startsWith(name + "."))
+                .findFirst()
                 .orElse(name);
         JsonNode millis = numbers.has(partial)
                 ? numbers.get(partial)
@@ -74,7 +82,10 @@ final class SweepMigration {
         }
     }
 
-    /** Gives a plain name, such as {@code latency.read.p99}, the percentile of sent requests. If the line lacks that, the percentile of answered requests stays as a lower bound. */
+    /**
+     * Gives a plain name, such as {@code latency.read.p99}, the percentile of sent requests. If the
+     * line lacks that, the percentile of answered requests stays as a lower bound.
+     */
     private static void renamePercentiles(ObjectNode line) {
         ObjectNode measures = line.withObject("/measures");
         List<String> wereBounds = SweepJson.texts(line.path("atLeast"));

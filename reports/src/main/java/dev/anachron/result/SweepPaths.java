@@ -55,7 +55,10 @@ final class SweepPaths {
         return WrittenFiles.in(unfinished, SweepFolder.PREVIEW, SweepPaths::forReaders);
     }
 
-    /** The page, table and charts. Without a list of its files, a sweep's charts are recognised by name. */
+    /**
+     * The page, table and charts. Without a list of its files, a sweep's charts are recognised by
+     * name.
+     */
     private static List<String> forReaders(Path folder) throws IOException {
         List<String> paths = new ArrayList<>(List.of(PAGE, TABLE, CHARTS + "/"));
         if (Files.exists(folder.resolve(WrittenFiles.LIST))) {

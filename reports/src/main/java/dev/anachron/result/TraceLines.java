@@ -21,7 +21,10 @@ public interface TraceLines {
         return of(trace, TraceLine::of);
     }
 
-    /** The lines of a trace in the words of the page, which can only be compared with other such lines. */
+    /**
+     * The lines of a trace in the words of the page, which can only be compared with other such
+     * lines.
+     */
     static TraceLines shown(Trace trace) {
         return of(
                 trace,

@@ -15,9 +15,15 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.JsonNode;
 
-/** Reads {@code trace.jsonl} line by line, since it may not fit into memory. Errors name file, line and column. */
+/**
+ * Reads {@code trace.jsonl} line by line, since it may not fit into memory. Errors name file, line
+ * and column.
+ */
 public final class TraceReader implements TraceLines, AutoCloseable {
-    /** Decoders replace invalid bytes by this character, which Anachron writes only in the logs of nodes. */
+    /**
+     * Decoders replace invalid bytes by this character, which Anachron writes only in the logs of
+     * nodes.
+     */
     private static final char NOT_UTF_8 = '\ufffd';
 
     private final String name;
@@ -83,7 +89,9 @@ public final class TraceReader implements TraceLines, AutoCloseable {
         }
     }
 
-    /** The event of a line; null for a line of a node's log, which may differ between equal runs. */
+    /**
+     * The event of a line; null for a line of a node's log, which may differ between equal runs.
+     */
     private @Nullable TraceLine event(String text) throws DamagedResultException {
         int odd = text.indexOf(NOT_UTF_8);
         if (odd >= 0 && !text.contains("\"kind\":\"" + LogLine.KIND + "\"")) {

@@ -31,14 +31,16 @@ import java.util.stream.Stream;
  * that clients were told: {@code :f :txn, :value [[:r "a" [1 2]] [:append "a" 3] [:w "b" 5]]}.
  *
  * <p>Additional keys are {@code :client} for the session; {@code :did} for the answer as the
- * transcript shows it; {@code :write-ids} for the write that each operation made or read, with a list
- * for a list and 0 for an initial value; {@code :by-condition} for the places of reads by a
- * condition; {@code :implied-reads} for the key, value and id of what a transaction without an answer
- * must have read; and in the first line {@code :ids-in-order} if the ids follow the store's versions.
+ * transcript shows it; {@code :write-ids} for the write that each operation made or read, with a
+ * list for a list and 0 for an initial value; {@code :by-condition} for the places of reads by a
+ * condition; {@code :implied-reads} for the key, value and id of what a transaction without an
+ * answer must have read; and in the first line {@code :ids-in-order} if the ids follow the store's
+ * versions.
  *
- * <p>If the store aborted a transaction and its client got no answer, it ends with {@code :fail} and
- * {@code :error :no-answer}. If others saw writes of an attempt that was aborted and tried again, that attempt is a
- * failed transaction of a process of its own. So their reads are aborted reads here, too.
+ * <p>If the store aborted a transaction and its client got no answer, it ends with {@code :fail}
+ * and {@code :error :no-answer}. If others saw writes of an attempt that was aborted and tried
+ * again, that attempt is a failed transaction of a process of its own. So their reads are aborted
+ * reads here, too.
  *
  * <p>An attempt that was retried has {@code :error :aborted}.
  */

@@ -36,7 +36,8 @@ public final class WholeFile {
     /**
      * Checks whether the file can be written, before its content is computed.
      *
-     * @param beginning the first bytes of every such content, as Latin-1; a file that begins otherwise is refused at once
+     * @param beginning the first bytes of every such content, as Latin-1; a file that begins
+     *     otherwise is refused at once
      * @throws CannotWriteException if it cannot
      */
     public static WholeFile at(Path named, String beginning, boolean force)
@@ -78,7 +79,10 @@ public final class WholeFile {
                 + " exists and has other content; choose another name, or replace it with --force");
     }
 
-    /** Whether the path is a pipe, a device or a file that a process has open. {@code /dev/stdout} may lead to a regular file. */
+    /**
+     * Whether the path is a pipe, a device or a file that a process has open. {@code /dev/stdout}
+     * may lead to a regular file.
+     */
     private static boolean isStream(Path path) {
         return Files.exists(path)
                 && !Files.isDirectory(path)
@@ -136,7 +140,10 @@ public final class WholeFile {
         }
     }
 
-    /** Writes a file whose name the user did not choose, with a number if another file has that name. Returns its path. */
+    /**
+     * Writes a file whose name the user did not choose, with a number if another file has that
+     * name. Returns its path.
+     */
     public static Path add(Path wanted, Content content) throws CannotWriteException {
         byte[] bytes = content.bytes();
         Path file = wanted;

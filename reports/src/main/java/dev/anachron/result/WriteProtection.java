@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 
-/** Respects a user's write protection, which the system does not enforce for root or for a file that is replaced by renaming. */
+/**
+ * Respects a user's write protection, which the system does not enforce for root or for a file that
+ * is replaced by renaming.
+ */
 final class WriteProtection {
     private WriteProtection() {}
 

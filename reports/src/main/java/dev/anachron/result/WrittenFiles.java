@@ -22,13 +22,17 @@ import java.util.zip.CRC32;
  * Reads and stores the list of the files that Anachron wrote into a folder, with their checksums.
  * By that list it refuses to replace a file that a user added or changed.
  *
- * <p>The list has a heading, and then a line for each file: its CRC-32, its size and its path. A CRC notices edits, and costs far less
- * than writing the file. In a default folder, a last line has the {@linkplain EarlierResults origin}.
+ * <p>The list has a heading, and then a line for each file: its CRC-32, its size and its path. A
+ * CRC notices edits, and costs far less than writing the file. In a default folder, a last line has
+ * the {@linkplain EarlierResults origin}.
  */
 final class WrittenFiles {
     static final String LIST = ".anachron-files";
 
-    /** The base name of the hidden files and folders in which content is prepared before it moves to its place. */
+    /**
+     * The base name of the hidden files and folders in which content is prepared before it moves to
+     * its place.
+     */
     static final String STAGED = "anachron";
 
     private static final String HEADING = "Anachron's files of ";
@@ -127,12 +131,17 @@ final class WrittenFiles {
         return Files.exists(givenPath.resolve(path), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** Whether only its name says that the file is Anachron's, so that an edit cannot be noticed. */
+    /**
+     * Whether only its name says that the file is Anachron's, so that an edit cannot be noticed.
+     */
     boolean isKnownByName(String path) {
         return checksums.containsKey(path) && checksums.get(path).contains(UNKNOWN);
     }
 
-    /** The rule of every folder: a file is replaced only if Anachron wrote it, it is unchanged, and the command does not read it. */
+    /**
+     * The rule of every folder: a file is replaced only if Anachron wrote it, it is unchanged, and
+     * the command does not read it.
+     */
     void checkReplaceable(String path) throws IOException, CannotWriteException {
         Path file = givenPath.resolve(path);
         WriteProtection.check(file.resolveSibling(""));

@@ -4,9 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A growing array of bytes into which a stored trace writes numbers and texts. A natural number takes seven bits per
- * byte, the lowest first; the eighth bit means that more follow. A signed number is mapped to a natural one (0, -1, 1,
- * -2 …). A text is its index in {@link Words} + 1, or else 0 followed by its length and its UTF-8 bytes.
+ * A growing array of bytes into which a stored trace writes numbers and texts. A natural number
+ * takes seven bits per byte, the lowest first; the eighth bit means that more follow. A signed
+ * number is mapped to a natural one (0, -1, 1, -2 …). A text is its index in {@link Words} + 1, or
+ * else 0 followed by its length and its UTF-8 bytes.
  */
 final class Bytes {
     private static final int MAX_NUMBER_BYTES = 10;

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the requests of clients, their answers and their signs of life field by field, because checkers and stories need
- * the fields. All other messages come back as {@link Recorded}.
+ * Stores the requests of clients, their answers and their signs of life field by field, because
+ * checkers and stories need the fields. All other messages come back as {@link Recorded}.
  */
 final class ClientMessages {
     /** The type name under which an answer that passes a router is stored. */

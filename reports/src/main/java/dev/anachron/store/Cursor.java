@@ -12,7 +12,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Reads from a byte array the numbers and texts that {@link Bytes} wrote, and the descriptions that {@link Tokens} wrote, and advances past each. */
+/**
+ * Reads from a byte array the numbers and texts that {@link Bytes} wrote, and the descriptions that
+ * {@link Tokens} wrote, and advances past each.
+ */
 final class Cursor {
     final Words words;
     private byte[] array = {};

@@ -335,7 +335,9 @@ final class Decoder {
                 in.natural() == 0 ? null : ClientMessages.context(this));
     }
 
-    /** Returns the same object for an entry as long as it is remembered, since checkers keep many. */
+    /**
+     * Returns the same object for an entry as long as it is remembered, since checkers keep many.
+     */
     private Version entry() {
         Version entry = in.version();
         int slot = Recent.slot(entry.position());

@@ -11,7 +11,10 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a series of events to a file in blocks ({@link Layout}), and reads them back. Series can share a file, so each keeps its blocks' offsets. */
+/**
+ * Writes a series of events to a file in blocks ({@link Layout}), and reads them back. Series can
+ * share a file, so each keeps its blocks' offsets.
+ */
 final class EventBlocks implements TraceSink, Iterable<TraceEvent> {
     private final FileChannel file;
     private final Words words;

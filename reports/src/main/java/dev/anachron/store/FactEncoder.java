@@ -8,7 +8,10 @@ import dev.anachron.spi.Fact;
 import dev.anachron.store.Layout.Recent;
 import dev.anachron.trace.TraceEvent.Noted;
 
-/** Writes the facts that nodes note, for an {@link Encoder}. Several types of facts share a code, and flags select the type, as {@link Layout} lists. */
+/**
+ * Writes the facts that nodes note, for an {@link Encoder}. Several types of facts share a code,
+ * and flags select the type, as {@link Layout} lists.
+ */
 final class FactEncoder {
     private final Encoder encoder;
     private final Bytes out;

@@ -32,23 +32,36 @@ final class Layout {
 
     static final int FAULT = 8;
     // Facts
-    /** A role, which leads with {@link #LATE}; with {@link #TRUE}, a vote; with {@link #KNOWN}, a step in a change of the ring. */
+    /**
+     * A role, which leads with {@link #LATE}; with {@link #TRUE}, a vote; with {@link #KNOWN}, a
+     * step in a change of the ring.
+     */
     static final int ROLE = 9;
-    /** An entry of a log; with {@link #TRUE}, a proposal that an acceptor accepted; with {@link #LATE}, a chosen one. */
+    /**
+     * An entry of a log; with {@link #TRUE}, a proposal that an acceptor accepted; with
+     * {@link #LATE}, a chosen one.
+     */
     static final int APPEND = 10;
 
-    /** A truncation of a log; with {@link #KNOWN}, a step of a transaction, which has committed with {@link #LATE} and aborted with {@link #TRUE}. */
+    /**
+     * A truncation of a log; with {@link #KNOWN}, a step of a transaction, which has committed with
+     * {@link #LATE} and aborted with {@link #TRUE}.
+     */
     static final int TRUNCATE = 11;
 
     static final int COMMIT = 12;
     static final int APPLY = 13;
     /**
-     * A restart; with {@link #KNOWN}, a snapshot, which was installed with {@link #TRUE}; with {@link #TRUE} alone, the
-     * news that a client got of a tree; with {@link #LATE}, the end of a session.
+     * A restart; with {@link #KNOWN}, a snapshot, which was installed with {@link #TRUE}; with
+     * {@link #TRUE} alone, the news that a client got of a tree; with {@link #LATE}, the end of a
+     * session.
      */
     static final int RECOVER = 14;
 
-    /** An answer to a client; with {@link #TRUE}, a change of a lease; with {@link #KNOWN}, an event with a logical time. */
+    /**
+     * An answer to a client; with {@link #TRUE}, a change of a lease; with {@link #KNOWN}, an event
+     * with a logical time.
+     */
     static final int SERVED = 15;
 
     static final int KIND = 0xf;
@@ -57,7 +70,10 @@ final class Layout {
     static final int KNOWN = 0x20;
     /** The message waited, or the timer was late. The earlier time follows. */
     static final int LATE = 0x40;
-    /** A message was disturbed, an entry took effect, a fault began, or clocks changed instead of processes. */
+    /**
+     * A message was disturbed, an entry took effect, a fault began, or clocks changed instead of
+     * processes.
+     */
     static final int TRUE = 0x80;
 
     static final int WINDOW = 1 << 12;

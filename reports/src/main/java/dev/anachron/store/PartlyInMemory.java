@@ -10,7 +10,10 @@ import dev.anachron.trace.TraceEvent.Insight;
 import java.util.Iterator;
 import java.util.stream.Stream;
 
-/** A trace in a file. Its {@link Insight}s and the starts and ends of operations are also in memory ({@code few}), since checkers read those often. */
+/**
+ * A trace in a file. Its {@link Insight}s and the starts and ends of operations are also in memory
+ * ({@code few}), since checkers read those often.
+ */
 record PartlyInMemory(TraceFile file, Events few) implements Events {
     static boolean keeps(TraceEvent event) {
         return event instanceof TraceEvent.Invoked

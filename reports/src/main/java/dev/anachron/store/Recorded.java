@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message, a timer, a saved fact or the content of an entry, as a trace stores it: its
  * description, word by word, so that its text is the original one. Two objects are equal if their
- * descriptions and the hash codes of the originals are, since entries may differ in fields that they do not describe.
+ * descriptions and the hash codes of the originals are, since entries may differ in fields that
+ * they do not describe.
  */
 sealed class Recorded implements Message, Timer, Durable {
     private static final byte[] NO_LABEL = {};

@@ -42,7 +42,10 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
     private final FileChannel file;
     private final Words words = new Words();
     private final EventBlocks all;
-    /** The classes of its events and facts, since a search for any other would decode the whole file. */
+    /**
+     * The classes of its events and facts, since a search for any other would decode the whole
+     * file.
+     */
     private final Set<Class<?>> kinds = new HashSet<>();
 
     private long sent;
@@ -151,7 +154,9 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
         };
     }
 
-    /** The insights, written when they are first needed. Pictures of one run are drawn in parallel. */
+    /**
+     * The insights, written when they are first needed. Pictures of one run are drawn in parallel.
+     */
     private synchronized EventBlocks storedInsights() {
         if (insights == null) {
             EventBlocks fresh = new EventBlocks(file, words, BLOCK);

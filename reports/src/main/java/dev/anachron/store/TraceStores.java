@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the events of a command's runs: in memory up to a limit, and beyond it in one file for each run. The files are deleted when this object is closed. */
+/**
+ * Stores the events of a command's runs: in memory up to a limit, and beyond it in one file for
+ * each run. The files are deleted when this object is closed.
+ */
 public final class TraceStores implements AutoCloseable {
     /** This many events take tens of megabytes, so there may be such stores on every processor. */
     public static final int IN_MEMORY = 250_000;
@@ -45,7 +48,10 @@ public final class TraceStores implements AutoCloseable {
         this.room = inMemory;
     }
 
-    /** Stores whose files are in the system's folder for temporary files. The limit allows such stores on every processor, and reserves nothing for a page. */
+    /**
+     * Stores whose files are in the system's folder for temporary files. The limit allows such
+     * stores on every processor, and reserves nothing for a page.
+     */
     public static TraceStores temporary() {
         return new TraceStores(Path.of(System.getProperty("java.io.tmpdir")), (int) Math.min(
                 Integer.MAX_VALUE,
@@ -53,7 +59,8 @@ public final class TraceStores implements AutoCloseable {
     }
 
     /**
-     * The number of events for which Java has room: one for each two kilobytes, of which most events need a tenth.
+     * The number of events for which Java has room: one for each two kilobytes, of which most
+     * events need a tenth.
      *
      * @param stores how many of these stores there may be at a time
      */
@@ -62,7 +69,10 @@ public final class TraceStores implements AutoCloseable {
         return (int) Math.min(Integer.MAX_VALUE, events);
     }
 
-    /** Stores for a command that has no others. They exceed {@link #room(int)} while the heap shows that events are small. */
+    /**
+     * Stores for a command that has no others. They exceed {@link #room(int)} while the heap shows
+     * that events are small.
+     */
     public static TraceStores exclusive(Path folder) {
         TraceStores stores = new TraceStores(folder, room(1));
         stores.extensions = (bytesForEvents() / EVENT_BYTES - stores.room) / EXTENSION;
@@ -90,7 +100,10 @@ public final class TraceStores implements AutoCloseable {
         extensions = 0;
     }
 
-    /** The heap in use without the young generation, which is mostly garbage. Only its pools support no usage threshold. */
+    /**
+     * The heap in use without the young generation, which is mostly garbage. Only its pools support
+     * no usage threshold.
+     */
     private static long retainedBytes() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool ->

@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 
 /** A quantity in every cell of a sweep. */
 public record Curve(Variables variables, Quantity quantity, List<Estimate> estimates) {
-    /** The estimates that differ only in the setting on the axis, in its order, by the name of their line. */
+    /**
+     * The estimates that differ only in the setting on the axis, in its order, by the name of their
+     * line.
+     */
     public Map<String, List<Estimate>> lines() {
 
         Optional<Factor> axis = variables.axis();

@@ -63,7 +63,10 @@ public record Curves(List<Curve> asked, Curve latency, Map<Subject, Curve> all) 
         return Objects.requireNonNull(all.get(subject)).estimates().get(cell);
     }
 
-    /** Without {@code about}: the first expectation, or else the gravest promise that broke, or without clients the elections. */
+    /**
+     * Without {@code about}: the first expectation, or else the gravest promise that broke, or
+     * without clients the elections.
+     */
     private static Optional<Subject> subject(List<Tally> tallies) {
         return Stream.concat(
                         tallies.stream()

@@ -47,7 +47,8 @@ public record Design(
     }
 
     /**
-     * Checksums of everything besides seeds and version that decides the runs; empty if {@code summary.json} has no {@code inputs}.
+     * Checksums of everything besides seeds and version that decides the runs; empty if
+     * {@code summary.json} has no {@code inputs}.
      *
      * @param scenario of all combinations, with the values of their data files
      * @param code of the user's protocols and programs
@@ -67,7 +68,10 @@ public record Design(
         return with(Part.WHOLE, jars);
     }
 
-    /** This design with the jars of another part as well. Two builds of a jar seldom have one checksum. */
+    /**
+     * This design with the jars of another part as well. Two builds of a jar seldom have one
+     * checksum.
+     */
     public Design withJarsOf(Design other) {
         Stream<JarChecksum> both = Stream.concat(jars.stream(), other.jars.stream());
         return with(part, both.distinct().toList());

@@ -13,8 +13,9 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 
 /**
- * The value of a quantity in one cell of a sweep (a variant with one combination of settings), estimated from the runs
- * of all seeds, with its confidence interval. Tables and curves both show it.
+ * The value of a quantity in one cell of a sweep (a variant with one combination of settings),
+ * estimated from the runs of all seeds, with its confidence interval. Tables and curves both show
+ * it.
  *
  * @param most the largest value of any run
  * @param typical the command of the median run
@@ -40,7 +41,10 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
                 && !Quantiles.exists(99, sent);
     }
 
-    /** The unanswered requests that the amount hides: of its own kind if many failed, or else of the worse kind. An outage hides none. */
+    /**
+     * The unanswered requests that the amount hides: of its own kind if many failed, or else of the
+     * worse kind. An outage hides none.
+     */
     public FailureCount unanswered() {
         FailureCount ownKind = tally.failures(quantity);
         FailureCount worse = tally.failures(true, quantity.clients())
@@ -117,7 +121,10 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
                             : candidates.get((candidates.size() - 1) / 2).replay());
         }
 
-        /** The share of runs that violated the promise, with Wilson's interval. An undecided run may hide one more. */
+        /**
+         * The share of runs that violated the promise, with Wilson's interval. An undecided run may
+         * hide one more.
+         */
         private Amount chance() {
             Share share = tally.violated(quantity.subject());
             Mark mark =
@@ -128,7 +135,10 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
                     : Amount.NONE;
         }
 
-        /** The mean with Student's interval. If a few runs have no finite value, it is a lower bound from the others. If most have none, it is infinite. */
+        /**
+         * The mean with Student's interval. If a few runs have no finite value, it is a lower bound
+         * from the others. If most have none, it is infinite.
+         */
         private Amount mean() {
             double mean = known.getCount() > 2 * finite.count()
                     ? Double.POSITIVE_INFINITY

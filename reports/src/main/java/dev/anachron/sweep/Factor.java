@@ -8,7 +8,8 @@ import java.util.Objects;
  *
  * @param index the setting's place in the {@link Cell#sets} of every cell
  * @param words a noun phrase without its article
- * @param numbers for each {@code path=value}, the value in the unit; empty unless all are different numbers
+ * @param numbers for each {@code path=value}, the value in the unit; empty unless all are different
+ *     numbers
  */
 public record Factor(
         int index, String path, String words, String unit, Map<String, Double> numbers) {
@@ -20,7 +21,10 @@ public record Factor(
         return Objects.requireNonNull(numbers.get(cell.sets().get(index)));
     }
 
-    /** Whether the value is a protocol's time of 0 ms, which usually means "never" and so is not the shortest time. */
+    /**
+     * Whether the value is a protocol's time of 0 ms, which usually means "never" and so is not the
+     * shortest time.
+     */
     public boolean maySwitchOff(Cell cell) {
         return path.startsWith("cluster.settings.") && unit.equals("ms") && number(cell) == 0;
     }

@@ -33,7 +33,10 @@ public final class Moments {
         return count < 2 ? Double.NaN : Math.sqrt(squares / (count - 1));
     }
 
-    /** Half the width of Student's 95 % interval for the mean; {@code NaN} with fewer than two numbers. */
+    /**
+     * Half the width of Student's 95 % interval for the mean; {@code NaN} with fewer than two
+     * numbers.
+     */
     public double half() {
         return count < 2
                 ? Double.NaN

@@ -10,11 +10,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Compares two cells seed by seed. Both use the same random streams, which removes much of the noise from a difference.
+ * Compares two cells seed by seed. Both use the same random streams, which removes much of the
+ * noise from a difference.
  *
  * @param pairs the number of seeds whose runs finished in both cells
- * @param measures the differences between the other cell and the base. Their mean is NaN if a run of a pair has no
- *     exact number, since the mean of the other pairs would flatter.
+ * @param measures the differences between the other cell and the base. Their mean is NaN if a run
+ *     of a pair has no exact number, since the mean of the other pairs would flatter.
  * @param promises the promises that one cell alone broke with at least one seed
  */
 public record Paired(

@@ -52,7 +52,10 @@ public record Quantity(Subject subject, String label) {
         return subject instanceof Measure measure && measure.most() != 1 ? measure.unit() : "%";
     }
 
-    /** The run's value in {@link #unit}, or NaN if it has none. For a promise, it is 100 if the run broke it, and otherwise 0. */
+    /**
+     * The run's value in {@link #unit}, or NaN if it has none. For a promise, it is 100 if the run
+     * broke it, and otherwise 0.
+     */
     double in(RunLine.Ran run, Tally cell) {
         if (!(subject instanceof Measure measure)) {
             return run.violated().contains(name())

@@ -94,7 +94,10 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
                     || measures.getOrDefault(measure, 0.0).isInfinite();
         }
 
-        /** This run after a comparison with other variants, which may excuse faults without an effect. */
+        /**
+         * This run after a comparison with other variants, which may excuse faults without an
+         * effect.
+         */
         public Ran compared(FaultComparison result) {
             return new Ran(
                     traceHash,
@@ -116,7 +119,10 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
                     requests);
         }
 
-        /** Rounds the number as in the file, so that statistics are the same before and after writing. */
+        /**
+         * Rounds the number as in the file, so that statistics are the same before and after
+         * writing.
+         */
         static double asWritten(double number) {
             BigDecimal rounded = Digits.rounded(number, DECIMALS);
             return rounded == null ? number : rounded.doubleValue();

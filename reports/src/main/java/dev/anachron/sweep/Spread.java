@@ -15,7 +15,10 @@ public final class Spread {
     private static final double LARGEST = 1e12;
     private static final Histogram BUCKETS = new Histogram(3);
 
-    /** By the greatest number of a bucket, its count. A {@link Histogram} for each measure and cell would take 16 KB or more. */
+    /**
+     * By the greatest number of a bucket, its count. A {@link Histogram} for each measure and cell
+     * would take 16 KB or more.
+     */
     private final SortedMap<Long, Long> histogram = new TreeMap<>();
 
     private final Moments moments = new Moments();

@@ -93,8 +93,9 @@ public record Summary(
     }
 
     /**
-     * Maps the name of each cell that had exactly the runs of an earlier cell of its variant to that cell's name. The
-     * setting that distinguishes them has no effect, usually because the variant overrides it.
+     * Maps the name of each cell that had exactly the runs of an earlier cell of its variant to
+     * that cell's name. The setting that distinguishes them has no effect, usually because the
+     * variant overrides it.
      */
     public SortedMap<String, String> idle() {
         SortedMap<String, String> idle = new TreeMap<>();
@@ -112,7 +113,10 @@ public record Summary(
         return idle;
     }
 
-    /** The outcome of all expectations. An unmet one outweighs undecided ones, and a failed run counts as unmet. */
+    /**
+     * The outcome of all expectations. An unmet one outweighs undecided ones, and a failed run
+     * counts as unmet.
+     */
     public SearchOutcome outcome() {
         return tallies.stream()
                 .filter(controls().negate())
@@ -120,7 +124,10 @@ public record Summary(
                 .reduce(SearchOutcome.MET, SearchOutcome::and);
     }
 
-    /** Tests for control cells, in which no fault has an effect on purpose, such as a loss of 0 %. Only a sweep that its scenario describes has them. */
+    /**
+     * Tests for control cells, in which no fault has an effect on purpose, such as a loss of 0 %.
+     * Only a sweep that its scenario describes has them.
+     */
     public Predicate<Tally> controls() {
         Predicate<Tally> idle = tally -> tally.vacuous().count() == tally.runs();
         boolean possible = variables().planned() && !tallies.stream().allMatch(idle);
@@ -133,7 +140,10 @@ public record Summary(
                 || tally.tableMean(TableNumbers.LONGEST_DEADLINE) > 0;
     }
 
-    /** The different times after which the settings count a request as missed; 0 if each request has its own. */
+    /**
+     * The different times after which the settings count a request as missed; 0 if each request has
+     * its own.
+     */
     public List<Long> deadlinesNanos() {
         return tallies.stream()
                 .filter(Summary::hasDeadline)

@@ -30,7 +30,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Makes the two tables of a sweep: one with the counts and latencies of requests, and one with each setting's promises, measures and harms. */
+/**
+ * Makes the two tables of a sweep: one with the counts and latencies of requests, and one with each
+ * setting's promises, measures and harms.
+ */
 record SweepTables(List<Tally> tallies, Curves curves) {
     /** The counts of errors that are a harm whatever the workload. */
     private static final List<Subject> ERRORS =
@@ -78,7 +81,10 @@ record SweepTables(List<Tally> tallies, Curves curves) {
                 isAsked);
     }
 
-    /** As in a run, a question without a subject is about the gravest harm, or else about outages, or else about a cost. */
+    /**
+     * As in a run, a question without a subject is about the gravest harm, or else about outages,
+     * or else about a cost.
+     */
     private List<Subject> askedSubjects(boolean isAsked) {
         Stream<Subject> harms = tallies.stream()
                 .flatMap(tally -> harms(tally).stream().limit(1))
@@ -147,7 +153,10 @@ record SweepTables(List<Tally> tallies, Curves curves) {
                                 tally.mean(measure), Quantity.of(measure).unit()));
     }
 
-    /** A setting's rows from the means of its runs, for stored sweeps without single requests. Lost writes are known only for all clients together. */
+    /**
+     * A setting's rows from the means of its runs, for stored sweeps without single requests. Lost
+     * writes are known only for all clients together.
+     */
     private Stream<Row> meanRows(Setting setting) {
         Tally tally = tallies.get(setting.index());
         double lost = number(Measures.LOST_WRITES, setting).value();

@@ -23,11 +23,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The extra numbers that a sweep's table needs of each run, beside its measures: the measuring window, the deadline,
- * who was elected, the latencies asked for, and the longest outage. The constants are their keys in {@code numbers}.
+ * The extra numbers that a sweep's table needs of each run, beside its measures: the measuring
+ * window, the deadline, who was elected, the latencies asked for, and the longest outage. The
+ * constants are their keys in {@code numbers}.
  *
- * @param clients the clients, groups or regions that have rows of their own; the empty name stands for all
- * @param numbers by the names of measures; a percentile without an answer has the time for which its request waited, unless it was refused
+ * @param clients the clients, groups or regions that have rows of their own; the empty name stands
+ *     for all
+ * @param numbers by the names of measures; a percentile without an answer has the time for which
+ *     its request waited, unless it was refused
  * @param atLeast the names of the numbers that are lower bounds
  * @param outage the longest one; null if outages mean nothing for these clients
  */
@@ -51,19 +54,30 @@ public record TableNumbers(
     public static final String UNTIL = "window.until";
     public static final String LONGEST_DEADLINE = "deadline.max";
 
-    /** 1 if each request has a deadline of its own, and then {@link #LONGEST_DEADLINE} is absent. */
+    /**
+     * 1 if each request has a deadline of its own, and then {@link #LONGEST_DEADLINE} is absent.
+     */
     public static final String OWN_DEADLINES = "deadline.own";
 
     /** 1 if most of a fault came before the window; otherwise it is left out. */
     public static final String EARLY_FAULT = "window.early-fault";
 
-    /** Only for a run without clients whose nodes have roles: 1 if no node was elected, otherwise 0. With faults, elections count from the first one on. */
+    /**
+     * Only for a run without clients whose nodes have roles: 1 if no node was elected, otherwise 0.
+     * With faults, elections count from the first one on.
+     */
     public static final String NOBODY_ELECTED = "nobody-elected";
 
-    /** For runs with {@link #NOBODY_ELECTED}: 1 if an election before the first fault was left out; otherwise it is absent. */
+    /**
+     * For runs with {@link #NOBODY_ELECTED}: 1 if an election before the first fault was left out;
+     * otherwise it is absent.
+     */
     static final String EARLY_ELECTION = "election-before-fault";
 
-    /** The prefix of a key for each node, in runs with {@link #NOBODY_ELECTED}: 1 if the node was elected, otherwise 0. */
+    /**
+     * The prefix of a key for each node, in runs with {@link #NOBODY_ELECTED}: 1 if the node was
+     * elected, otherwise 0.
+     */
     static final String ELECTED = "elected@";
 
     /**

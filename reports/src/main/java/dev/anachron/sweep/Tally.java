@@ -66,10 +66,16 @@ public final class Tally {
 
     private long runs;
     private long ended;
-    /** The runs that broke nothing and left a promise undecided, if the cell names none that matters. */
+    /**
+     * The runs that broke nothing and left a promise undecided, if the cell names none that
+     * matters.
+     */
     private long inconclusive;
 
-    /** A hash over all traces and measures in order. It is equal in two cells only if their runs were equal. */
+    /**
+     * A hash over all traces and measures in order. It is equal in two cells only if their runs
+     * were equal.
+     */
     private long traces;
 
     /**
@@ -167,7 +173,9 @@ public final class Tally {
         }
     }
 
-    /** The clients, groups or regions that have rows of their own; the empty name stands for all. */
+    /**
+     * The clients, groups or regions that have rows of their own; the empty name stands for all.
+     */
     public List<String> clients() {
         return clients.isEmpty() ? List.of("") : List.copyOf(clients);
     }
@@ -203,17 +211,26 @@ public final class Tally {
         return tableNumbers.containsKey(TableNumbers.NOBODY_ELECTED);
     }
 
-    /** Whether some of these runs had an election before their first fault, whose winner is left out. */
+    /**
+     * Whether some of these runs had an election before their first fault, whose winner is left
+     * out.
+     */
     public boolean omitsEarlyElections() {
         return tableNumbers.containsKey(TableNumbers.EARLY_ELECTION);
     }
 
-    /** The number of runs in which no node was elected; only for a cell that {@link #hasOnlyElections}. */
+    /**
+     * The number of runs in which no node was elected; only for a cell that
+     * {@link #hasOnlyElections}.
+     */
     public long nobodyElected() {
         return Math.round(tableMean(TableNumbers.NOBODY_ELECTED) * ended);
     }
 
-    /** For each node, the number of runs in which it was elected; only for a cell that {@link #hasOnlyElections}. */
+    /**
+     * For each node, the number of runs in which it was elected; only for a cell that
+     * {@link #hasOnlyElections}.
+     */
     public SortedMap<String, Long> elected() {
         SortedMap<String, Long> elected = new TreeMap<>();
         tableNumbers.forEach((name, share) -> {
@@ -328,7 +345,10 @@ public final class Tally {
         return pooledRuns == ended;
     }
 
-    /** A measure of all runs together, if it has one. Errors are summed, and requests pooled, since a mean of the runs would hide a rare harm. */
+    /**
+     * A measure of all runs together, if it has one. Errors are summed, and requests pooled, since
+     * a mean of the runs would hide a rare harm.
+     */
     public Optional<Amount> total(Subject measure) {
         Spread spread = measures.getOrDefault(measure.key(), new Spread());
         if (measure.countsErrors()) {

@@ -10,7 +10,8 @@ import java.util.function.Function;
 /**
  * What a sweep varies, and what it measures.
  *
- * @param about the measure or promise of the answer; {@link Subject#NONE} if the scenario names none
+ * @param about the measure or promise of the answer; {@link Subject#NONE} if the scenario names
+ *     none
  * @param also further ones with a chart
  * @param planned whether the scenario describes its own sweep
  * @param labels gives the words for a measure or promise

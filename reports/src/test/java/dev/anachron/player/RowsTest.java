@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Stories of messages, an event a word: {@code 5+1} at 5 ms message 1 is sent, {@code 7-1} it is taken up,
- * {@code 7x1} it is lost. The numbers of events, not the times, say what a window holds.
+ * Stories of messages, an event a word: {@code 5+1} at 5 ms message 1 is sent, {@code 7-1} it is
+ * taken up, {@code 7x1} it is lost. The numbers of events, not the times, say what a window holds.
  */
 class RowsTest {
     private record Hello(long number) implements Message {

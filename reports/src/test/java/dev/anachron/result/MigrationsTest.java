@@ -19,7 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The single steps from {@code report.json} of format 4, and from lines of a sweep that lack fields. */
+/**
+ * The single steps from {@code report.json} of format 4, and from lines of a sweep that lack
+ * fields.
+ */
 class MigrationsTest {
     @ParameterizedTest
     @CsvSource({"anachron run a, FILE", "anachron run a --set seed=2, COMMAND"})

@@ -58,7 +58,9 @@ class TraceStoresTest {
         }
     }
 
-    /** All that anybody can see of an event: its fields, its line, and what its content digests to. */
+    /**
+     * All that anybody can see of an event: its fields, its line, and what its content digests to.
+     */
     private static List<Object> seen(TraceEvent event) {
         List<Object> seen = new ArrayList<>();
         seen.add(event.getClass());

@@ -62,7 +62,10 @@ final class TakeOverAnswers {
                         ChallengeReader.read(challenge), request.yaml(), actions, overseer);
     }
 
-    /** @param argument a variant for {@code begin}; a moment in nanoseconds for all others but {@code run} */
+    /**
+     * @param argument a variant for {@code begin}; a moment in nanoseconds for all others but
+     *     {@code run}
+     */
     JsonValue answer(String question, String argument) throws InvalidScenarioException {
         return switch (question) {
             case "begin" ->

@@ -36,11 +36,15 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs the simulator for a page in the browser: it validates, migrates and runs scenarios, renders reports, and judges
- * exercises. Each answer equals the output of the command line for the same scenario, changes and seed.
+ * Runs the simulator for a page in the browser: it validates, migrates and runs scenarios, renders
+ * reports, and judges exercises. Each answer equals the output of the command line for the same
+ * scenario, changes and seed.
  */
 public final class Workbench {
-    /** The limit of events for a page, since a scenario from an untrusted link must not keep a reader's machine busy for long. */
+    /**
+     * The limit of events for a page, since a scenario from an untrusted link must not keep a
+     * reader's machine busy for long.
+     */
     public static final long EVENTS_AT_MOST = 20_000_000;
 
     private final long eventsAtMost;
@@ -58,8 +62,8 @@ public final class Workbench {
     /**
      * A page without its head.
      *
-     * @param scenario as JSON: its {@code seed}, its text as {@code written} with all changes, and its
-     *     {@code knobs}, which a single variant lacks, since its page already has them
+     * @param scenario as JSON: its {@code seed}, its text as {@code written} with all changes, and
+     *     its {@code knobs}, which a single variant lacks, since its page already has them
      * @param films the films of its variants, as JSON
      */
     public record Page(String html, String scenario, List<String> films) {}
@@ -127,7 +131,8 @@ public final class Workbench {
     /**
      * Answers a reader who takes over a run, as JSON.
      *
-     * @param question the name of the question, its argument, and the text of the exercise or nothing
+     * @param question the name of the question, its argument, and the text of the exercise or
+     *     nothing
      */
     public String takeOver(Request request, List<String> question) {
         events = 0;
@@ -158,7 +163,8 @@ public final class Workbench {
 
     /**
      * Lists all problems of the scenario as JSON, each with {@code line}, {@code column} and
-     * {@code message}. A scenario without problems has its notices instead, marked by {@code notice}.
+     * {@code message}. A scenario without problems has its notices instead, marked by
+     * {@code notice}.
      */
     public String problems(Request request) {
         JsonArray problems = new JsonArray();

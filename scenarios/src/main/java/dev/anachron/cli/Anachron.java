@@ -55,7 +55,10 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 
-/** The top-level command: it lists the subcommands by task for the help, and loads the user's code ({@code --with}) around the one that runs. */
+/**
+ * The top-level command: it lists the subcommands by task for the help, and loads the user's code
+ * ({@code --with}) around the one that runs.
+ */
 @Command(
         name = "anachron",
         mixinStandardHelpOptions = true,
@@ -137,7 +140,10 @@ final class Anachron {
         this.failures = failures;
     }
 
-    /** Whether the first argument names a command other than {@code help}, so that the list of all commands is not needed. */
+    /**
+     * Whether the first argument names a command other than {@code help}, so that the list of all
+     * commands is not needed.
+     */
     static boolean isOneCommand(List<String> args) {
         return !args.isEmpty()
                 && !args.getFirst().equals("help")
@@ -271,7 +277,10 @@ final class Anachron {
         }
     }
 
-    /** Checks that this machine can run the user's program. If not, {@code grade} stops, so that the student loses no points; other commands print a note. */
+    /**
+     * Checks that this machine can run the user's program. If not, {@code grade} stops, so that the
+     * student loses no points; other commands print a note.
+     */
     private static void checkTools(ProgramProtocol program, CommandLine command) {
         if (command.getCommand() instanceof GradeCommand) {
             program.missingInterpreter().or(program::lackOfVirtualTime).ifPresent(lack -> {

@@ -121,7 +121,10 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
         return Exit.USAGE;
     }
 
-    /** Whether the message of a failed simulation says all, since no stack trace would lead to the faulty code. */
+    /**
+     * Whether the message of a failed simulation says all, since no stack trace would lead to the
+     * faulty code.
+     */
     private static boolean hasNoLineToShow(Exception e) {
         Throwable cause = e.getCause();
         return cause == null
@@ -130,7 +133,10 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
                 || cause.getStackTrace().length == 0; // Java omits it in hot code
     }
 
-    /** The message that names the failing line of a user's protocol; null if the error did not come from such a protocol. */
+    /**
+     * The message that names the failing line of a user's protocol; null if the error did not come
+     * from such a protocol.
+     */
     private static @Nullable String userCodeMessage(Throwable e) {
         for (Throwable failure = e; failure != null; failure = failure.getCause()) {
             Throwable cause = failure.getCause();

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The main class of {@code java -jar anachron.jar}. With Java's default options a run takes twice as long as with the script
- * {@code anachron}. So for long commands it starts a second Java process with the options of the script.
+ * The main class of {@code java -jar anachron.jar}. With Java's default options a run takes twice
+ * as long as with the script {@code anachron}. So for long commands it starts a second Java process
+ * with the options of the script.
  */
 public final class Jar {
     /** The commands that take long enough for a second start to pay. */

@@ -10,7 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds a command's JVM options in the table that the start scripts use, too. A line {@code word word: options} applies if one of its words fits. */
+/**
+ * Finds a command's JVM options in the table that the start scripts use, too. A line
+ * {@code word word: options} applies if one of its words fits.
+ */
 final class JavaOptions {
     private JavaOptions() {}
 

@@ -15,7 +15,10 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.TypeConversionException;
 
-/** The main class: repairs pasted arguments, runs the command, and turns failures such as a lack of memory into a message and an exit code. */
+/**
+ * The main class: repairs pasted arguments, runs the command, and turns failures such as a lack of
+ * memory into a message and an exit code.
+ */
 public final class Main {
     private Main() {}
 
@@ -64,7 +67,10 @@ public final class Main {
         }
     }
 
-    /** Whether Java could not decode an argument or the working directory. It replaces such bytes by U+FFFD. */
+    /**
+     * Whether Java could not decode an argument or the working directory. It replaces such bytes by
+     * U+FFFD.
+     */
     private static boolean garbled(String[] args) {
         String folder = System.getProperty("user.dir", "");
         return folder.contains("\ufffd")

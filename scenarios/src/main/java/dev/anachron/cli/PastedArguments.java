@@ -86,7 +86,10 @@ final class PastedArguments {
         }
     }
 
-    /** Joins the words between curly quotes, which the shell has split; returns whether there were any. In the search, a NUL character ends each word. */
+    /**
+     * Joins the words between curly quotes, which the shell has split; returns whether there were
+     * any. In the search, a NUL character ends each word.
+     */
     private boolean readQuoted(String word) {
         int open = isCurlyQuote(word, 0) ? 0 : word.indexOf('=') + 1;
         String before = word.substring(0, open);
@@ -179,7 +182,10 @@ final class PastedArguments {
                 : name + "=" + value(command.optionsMap().get(name), parts[1]);
     }
 
-    /** Repairs the name of an option. A typographic dash may have been one hyphen or two, so the options of the command decide. */
+    /**
+     * Repairs the name of an option. A typographic dash may have been one hyphen or two, so the
+     * options of the command decide.
+     */
     private String optionName(String written) {
         // Some PDF files have soft hyphens in place of visible ones.
         String plain = Lookalikes.meant(
@@ -194,7 +200,10 @@ final class PastedArguments {
         return plain.equals(written) ? plain : (bare.length() == 1 ? "-" : "--") + bare;
     }
 
-    /** Repairs a value up to its first {@code =}. The rest is left to the reader of scenarios, which knows whether it is free text. */
+    /**
+     * Repairs a value up to its first {@code =}. The rest is left to the reader of scenarios, which
+     * knows whether it is free text.
+     */
     private static String value(@Nullable OptionSpec option, String word) {
         if (keepsCharacters(option) || new File(word).exists()) {
             return word;

@@ -29,7 +29,9 @@ public final class ShellFiles {
         Files.writeString(out.resolve("anachron"), completion());
     }
 
-    /** Every parameter that takes a scenario completes the names of the catalogue, or else files. */
+    /**
+     * Every parameter that takes a scenario completes the names of the catalogue, or else files.
+     */
     public static String completion() {
         CommandLine all = Main.commandLine();
         List<String> names = new Library().names();

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of operations in recorded histories (Jepsen's {@code :f}), each with its names in other tools, and the rules for its argument and result. */
+/**
+ * The kinds of operations in recorded histories (Jepsen's {@code :f}), each with its names in other
+ * tools, and the rules for its argument and result.
+ */
 public enum Function {
     READ("read", "get", "r"),
     WRITE("write", "put", "w", "set"),
@@ -16,7 +19,9 @@ public enum Function {
     ADD("add"),
     INCREMENT("increment", "inc", "incr"),
     DECREMENT("decrement", "dec", "decr"),
-    /** For a set. Maelstrom broadcasts a message to all nodes, and reads the messages that arrived. */
+    /**
+     * For a set. Maelstrom broadcasts a message to all nodes, and reads the messages that arrived.
+     */
     INSERT("insert", "broadcast"),
     REMOVE("remove"),
     APPEND("append"),

@@ -6,7 +6,10 @@ import dev.anachron.text.MalformedException;
 
 import java.io.IOException;
 
-/** The size limits of a history, and a reader of lines that enforces them. They are far above real use, and refuse a damaged file before it fills memory. */
+/**
+ * The size limits of a history, and a reader of lines that enforces them. They are far above real
+ * use, and refuse a damaged file before it fills memory.
+ */
 public final class Limits {
     /** The greatest number of values within each other. */
     public static final int DEPTH = 100;

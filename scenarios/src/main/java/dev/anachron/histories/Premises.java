@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The assumptions behind the verdict on a history in classroom notation, such as {@code P1: W(x)a}. They are shown, since the author may
- * not have meant them.
+ * The assumptions behind the verdict on a history in classroom notation, such as {@code P1: W(x)a}.
+ * They are shown, since the author may not have meant them.
  *
  * @param zero whether objects start at 0 without {@code --initial}
  * @param warnings sentences about likely slips
@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 public record Premises(boolean zero, List<String> warnings) {
     public static final Premises NONE = new Premises(false, List.of());
 
-    /** Warns of two objects whose names differ only in case. Word processors capitalise by themselves, which would hide a stale read. */
+    /**
+     * Warns of two objects whose names differ only in case. Word processors capitalise by
+     * themselves, which would hide a stale read.
+     */
     public static Premises of(boolean zero, List<Operation> operations) {
         Map<String, String> spellings = new HashMap<>();
         for (Operation operation : operations) {
@@ -37,6 +40,9 @@ public record Premises(boolean zero, List<String> warnings) {
 
     /** The sentences that belong to the answer, also on a slide. */
     public List<String> sentences() {
-        return zero ? Stream.concat(warnings.stream(), Stream.of("Objects start at 0.")).toList() : warnings;
+        return zero
+                ? Stream.concat(warnings.stream(), Stream.of("Objects start at 0."))
+                        .toList()
+                : warnings;
     }
 }

@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param format the format of the file
  * @param type the type of the history's objects
  * @param versioned whether the values had versions, which are not checked
- * @param remark the reason why the file's times are not used, so that events are one millisecond apart;
- *     null if they are used
+ * @param remark the reason why the file's times are not used, so that events are one millisecond
+ *     apart; null if they are used
  * @param lines the line of each operation's beginning, by its number in the history; 0 for added
  *     operations
  * @param moved the file's times of the operations that have others in the history, by their numbers
- * @param kept the checker that no item of its sets, counters or queues was lost; null if it does not apply
+ * @param kept the checker that no item of its sets, counters or queues was lost; null if it does
+ *     not apply
  * @param notes sentences about how the file was understood
  * @param faults the faults that the test's nemesis recorded
  */
@@ -45,7 +46,10 @@ public record ReadHistory(
                 .toList());
     }
 
-    /** A copy without {@link #kept}, so that the order of its changes is judged, and not only whether one is lost. */
+    /**
+     * A copy without {@link #kept}, so that the order of its changes is judged, and not only
+     * whether one is lost.
+     */
     public ReadHistory inOrder() {
         return new ReadHistory(
                 file, format, type, versioned, remark, history, lines, moved, null, order, notes,

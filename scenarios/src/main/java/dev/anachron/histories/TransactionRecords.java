@@ -8,14 +8,18 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** What a file records about its transactions beyond the needs of checkers: times, nodes and faults. */
+/**
+ * What a file records about its transactions beyond the needs of checkers: times, nodes and faults.
+ */
 public interface TransactionRecords {
     /** Whether the file's times can be used. Otherwise its events are a millisecond apart. */
     boolean timed();
 
     List<FaultReport> faults();
 
-    /** The file's words for a transaction that is no list of reads and writes, such as a transfer. */
+    /**
+     * The file's words for a transaction that is no list of reads and writes, such as a transfer.
+     */
     default Optional<String> words(int transaction) {
         return Optional.empty();
     }

@@ -36,8 +36,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies objects of one release of a library into the classes of another, by the names of classes and fields. As in Java's
- * serialization, a field that only one release has is dropped or stays zero.
+ * Copies objects of one release of a library into the classes of another, by the names of classes
+ * and fields. As in Java's serialization, a field that only one release has is dropped or stays
+ * zero.
  */
 final class FieldCopy {
     private final ClassLoader release;
@@ -86,7 +87,10 @@ final class FieldCopy {
         return type.isRecord() ? record(object, type) : fields(object, type);
     }
 
-    /** Copies an object of the JDK, such as a collection, only if it holds objects of the library; otherwise both releases share it. */
+    /**
+     * Copies an object of the JDK, such as a collection, only if it holds objects of the library;
+     * otherwise both releases share it.
+     */
     private Object container(Object object) throws ReflectiveOperationException {
         return switch (object) {
             case Optional<?> optional -> Optional.ofNullable(copy(optional.orElse(null)));
@@ -169,7 +173,10 @@ final class FieldCopy {
         return items.stream().allMatch(item -> item == copy.next());
     }
 
-    /** An empty container of the same class, or the fallback for views and immutable collections, which have no public constructor. */
+    /**
+     * An empty container of the same class, or the fallback for views and immutable collections,
+     * which have no public constructor.
+     */
     private static Object emptyLike(Object container, Object otherwise)
             throws ReflectiveOperationException {
         try {
@@ -219,7 +226,10 @@ final class FieldCopy {
         return copy;
     }
 
-    /** Creates an object without running its constructors. Java keeps this factory for serializers (JEP 260), but javac hides it. */
+    /**
+     * Creates an object without running its constructors. Java keeps this factory for serializers
+     * (JEP 260), but javac hides it.
+     */
     private static Object blank(Class<?> type) throws ReflectiveOperationException {
         Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
         Object constructor = factory.getMethod(

@@ -29,8 +29,9 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes objects of a library by their fields, for traces and hashes. The text is the same in every process: fields, sets and
- * maps are sorted, and no {@code toString} of the library is called. Null fields are left out.
+ * Describes objects of a library by their fields, for traces and hashes. The text is the same in
+ * every process: fields, sets and maps are sorted, and no {@code toString} of the library is
+ * called. Null fields are left out.
  */
 public final class FieldText {
     /** Simple names of classes, and all fields. */
@@ -77,7 +78,9 @@ public final class FieldText {
         this.omitted = omitted;
     }
 
-    /** Changes the simple names of classes. The results are the types of messages that faults name. */
+    /**
+     * Changes the simple names of classes. The results are the types of messages that faults name.
+     */
     public FieldText naming(UnaryOperator<String> names) {
         return new FieldText(names, omitted);
     }

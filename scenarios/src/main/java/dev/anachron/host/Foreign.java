@@ -6,7 +6,10 @@ import dev.anachron.spi.Message;
 
 import org.jspecify.annotations.Nullable;
 
-/** Wraps an object of a hosted library, so that the simulator can send it or save it on a disk. Its text for the trace is made when first needed. */
+/**
+ * Wraps an object of a hosted library, so that the simulator can send it or save it on a disk. Its
+ * text for the trace is made when first needed.
+ */
 final class Foreign implements Message, Durable {
     private final FieldText text;
     private final Object object;

@@ -17,8 +17,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that runs a library. It gives the library what a machine would: an executor, a clock, random numbers, a network and
- * a disk. Each task of the executor is an event of its own, so that a fault can strike between any two.
+ * A node that runs a library. It gives the library what a machine would: an executor, a clock,
+ * random numbers, a network and a disk. Each task of the executor is an event of its own, so that a
+ * fault can strike between any two.
  */
 public abstract class HostedNode implements Node {
     private final NodeContext context;
@@ -56,13 +57,22 @@ public abstract class HostedNode implements Node {
     /** Hands the library an object that another node gave to {@link #send}. */
     protected abstract void receive(NodeId from, Object message);
 
-    /** Hands the library a client's request. The answer goes to {@link #out}, at once or in a later task. */
+    /**
+     * Hands the library a client's request. The answer goes to {@link #out}, at once or in a later
+     * task.
+     */
     protected abstract void serve(Request request);
 
-    /** Changes the members or the leader. Override {@link #heeds} too, so that faults and hunts send such instructions. */
+    /**
+     * Changes the members or the leader. Override {@link #heeds} too, so that faults and hunts send
+     * such instructions.
+     */
     protected void administer(Administer instruction) {}
 
-    /** The state of a library that keeps a replicated log; null if it keeps none, or has not started. */
+    /**
+     * The state of a library that keeps a replicated log; null if it keeps none, or has not
+     * started.
+     */
     protected LogWatcher.@Nullable Status status() {
         return null;
     }
@@ -76,7 +86,10 @@ public abstract class HostedNode implements Node {
         return out;
     }
 
-    /** One thread, in virtual time. Waiting for an unfinished task throws, since nothing else would run meanwhile. */
+    /**
+     * One thread, in virtual time. Waiting for an unfinished task throws, since nothing else would
+     * run meanwhile.
+     */
     protected final ScheduledExecutorService executor() {
         return scheduler;
     }
@@ -103,7 +116,9 @@ public abstract class HostedNode implements Node {
         return registers;
     }
 
-    /** Sends an object of the library. It is not copied, so neither side may change it afterwards. */
+    /**
+     * Sends an object of the library. It is not copied, so neither side may change it afterwards.
+     */
     protected final void send(NodeId to, Object message) {
         out.send(to, new Foreign(text, message, getClass().getClassLoader()));
     }

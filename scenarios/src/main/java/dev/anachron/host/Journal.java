@@ -26,7 +26,10 @@ public final class Journal {
         unflushed.add(new Foreign(text, record, release));
     }
 
-    /** Saves what was written. Messages that were sent before leave first, and later ones wait for the disk. */
+    /**
+     * Saves what was written. Messages that were sent before leave first, and later ones wait for
+     * the disk.
+     */
     public void flush() {
         unflushed.forEach(out::save);
         unflushed.clear();

@@ -11,8 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what a hosted library does with its replicated log into facts: appended and removed entries, roles and commits. An adapter calls
- * it. With these facts, checkers judge logs and elections, and hunts aim their faults.
+ * Turns what a hosted library does with its replicated log into facts: appended and removed
+ * entries, roles and commits. An adapter calls it. With these facts, checkers judge logs and
+ * elections, and hunts aim their faults.
  */
 public final class LogWatcher {
     private final Outbox out;
@@ -43,14 +44,19 @@ public final class LogWatcher {
         out.note(new Fact.Append(version, content));
     }
 
-    /** The library has removed this entry and all later ones. Checkers take that for durable at the end of the task, so report it in the task that flushes it. */
+    /**
+     * The library has removed this entry and all later ones. Checkers take that for durable at the
+     * end of the task, so report it in the task that flushes it.
+     */
     public void truncated(long fromIndex) {
         observeRole();
         entries.tailMap(fromIndex).clear();
         out.note(new Fact.Truncate(fromIndex));
     }
 
-    /** After a restart, the disk had this entry. Call it for each one, and then {@link #recovered}. */
+    /**
+     * After a restart, the disk had this entry. Call it for each one, and then {@link #recovered}.
+     */
     public void found(long index, long term, Described content) {
         entries.put(index, new Entry(new Version(term, index), content));
     }

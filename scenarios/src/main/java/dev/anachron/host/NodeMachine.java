@@ -9,7 +9,10 @@ import java.time.ZoneId;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** A node's clocks, random numbers and log, for rewritten code and for code that takes them as arguments. */
+/**
+ * A node's clocks, random numbers and log, for rewritten code and for code that takes them as
+ * arguments.
+ */
 final class NodeMachine implements Environment.Machine {
     private final NodeContext context;
 

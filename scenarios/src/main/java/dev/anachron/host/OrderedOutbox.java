@@ -15,9 +15,10 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * Buffers the sends, saves and facts of a hosted library, and passes them to the engine in the order in which the library caused them.
- * Within one step the engine saves before it sends, which would hide the bug of a message that is sent before its flush. So a save after a
- * send, and all that follows it, waits for a later step.
+ * Buffers the sends, saves and facts of a hosted library, and passes them to the engine in the
+ * order in which the library caused them. Within one step the engine saves before it sends, which
+ * would hide the bug of a message that is sent before its flush. So a save after a send, and all
+ * that follows it, waits for a later step.
  */
 final class OrderedOutbox implements Outbox {
     private static final Timer FLUSH_DUE = new FlushDue();

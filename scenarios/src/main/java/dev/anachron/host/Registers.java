@@ -16,8 +16,9 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine for a library's log: the objects that clients read and write. A request that a client repeats takes effect
- * once. It notes what the library applies, so that checkers see a skipped, repeated or wrong entry.
+ * The state machine for a library's log: the objects that clients read and write. A request that a
+ * client repeats takes effect once. It notes what the library applies, so that checkers see a
+ * skipped, repeated or wrong entry.
  */
 public final class Registers {
     private final NodeId node;
@@ -59,7 +60,10 @@ public final class Registers {
         }
     }
 
-    /** An operation that was applied without being in the log. The node is included so that applied entries differ even if all nodes make the same mistake. */
+    /**
+     * An operation that was applied without being in the log. The node is included so that applied
+     * entries differ even if all nodes make the same mistake.
+     */
     private record NotInLog(Described operation, NodeId node) implements Described {
         @Override
         public void describe(Description to) {
@@ -74,8 +78,9 @@ public final class Registers {
     }
 
     /**
-     * From now on, a change takes effect only through {@link #apply}. Call it before the library starts; otherwise changes are
-     * copied from the log, which hides the library's mistakes in applying them.
+     * From now on, a change takes effect only through {@link #apply}. Call it before the library
+     * starts; otherwise changes are copied from the log, which hides the library's mistakes in
+     * applying them.
      */
     public void requireEachChange() {
         copiesChanges = false;
@@ -98,8 +103,8 @@ public final class Registers {
     }
 
     /**
-     * Applies the entries up to this one that the library does not show to its state machine, such as new members. After {@link
-     * #requireEachChange} it stops at a client's change.
+     * Applies the entries up to this one that the library does not show to its state machine, such
+     * as new members. After {@link #requireEachChange} it stops at a client's change.
      */
     public void applyUpTo(long index) {
         log.observe();
@@ -131,7 +136,10 @@ public final class Registers {
                 entry.entry, entry.change.client(), entry.change.serial(), entry.change.command());
     }
 
-    /** The answer from the present state; null for a change that is not the client's latest applied one. */
+    /**
+     * The answer from the present state; null for a change that is not the client's latest applied
+     * one.
+     */
     public Response.@Nullable Done answer(Request request) {
         if (request.command().readsOnly()) {
             Store.Cell cell = store.read(request.command().key());

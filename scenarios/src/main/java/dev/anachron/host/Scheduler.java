@@ -26,8 +26,9 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The executor of a hosted library: one thread in virtual time, made of a node's timers. An exception of a {@link Runnable} counts as a
- * failure of the node, since libraries rarely look into its future. That of a {@link Callable} stays in its future.
+ * The executor of a hosted library: one thread in virtual time, made of a node's timers. An
+ * exception of a {@link Runnable} counts as a failure of the node, since libraries rarely look into
+ * its future. That of a {@link Callable} stays in its future.
  */
 final class Scheduler extends AbstractExecutorService implements ScheduledExecutorService {
     private static final Timer NEXT_TASK = new Due("NextTask", 0);
@@ -74,7 +75,10 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
     private final class Task<V> extends FutureTask<V> implements ScheduledFuture<V> {
         private final Timer timer;
 
-        /** Computes the next due time of a periodic task from the last one; null if the task runs once. */
+        /**
+         * Computes the next due time of a periodic task from the last one; null if the task runs
+         * once.
+         */
         private final @Nullable LongUnaryOperator nextDue;
 
         private final boolean hasResult;

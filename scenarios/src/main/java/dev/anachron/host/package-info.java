@@ -1,7 +1,9 @@
 /**
- * Runs a library that was not written for Anachron as a node. An adapter extends {@link dev.anachron.host.HostedNode}.
+ * Runs a library that was not written for Anachron as a node. An adapter extends
+ * {@link dev.anachron.host.HostedNode}.
  *
- * <p>An exception that a library only logs is no failure, since libraries log many that they handle.
+ * <p>An exception that a library only logs is no failure, since libraries log many that they
+ * handle.
  *
  * <p>A Java library, such as MicroRaft, runs on one thread. Anachron rewrites its classes as they
  * load: {@code System.nanoTime()}, for example, then returns simulated time. Rejected: simulating

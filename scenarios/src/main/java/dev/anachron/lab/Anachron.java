@@ -29,8 +29,8 @@ public final class Anachron {
     }
 
     /**
-     * A program in any language that speaks Maelstrom's protocol on its standard input and output, to be given to {@link
-     * #cluster(Protocol, int)}.
+     * A program in any language that speaks Maelstrom's protocol on its standard input and output,
+     * to be given to {@link #cluster(Protocol, int)}.
      */
     public static Protocol program(String file) {
         Program program = Program.in(Path.of(file));
@@ -43,8 +43,9 @@ public final class Anachron {
     }
 
     /**
-     * A protocol whose nodes {@linkplain dev.anachron.host.HostedNode host a library}, to be given to {@link #cluster(Protocol,
-     * int)}. It and all that it uses are loaded again and rewritten, so that clocks and random numbers come from the simulation.
+     * A protocol whose nodes {@linkplain dev.anachron.host.HostedNode host a library}, to be given
+     * to {@link #cluster(Protocol, int)}. It and all that it uses are loaded again and rewritten,
+     * so that clocks and random numbers come from the simulation.
      *
      * @param protocol a class with a constructor without parameters
      */

@@ -4,7 +4,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A step in building a {@link Trial}: the moment at which a fault begins. Each method that names the fault adds it, and returns the trial. */
+/**
+ * A step in building a {@link Trial}: the moment at which a fault begins. Each method that names
+ * the fault adds it, and returns the trial.
+ */
 public final class Moment {
     private final Trial trial;
     private final String at;
@@ -21,7 +24,10 @@ public final class Moment {
         return this;
     }
 
-    /** Cuts the network into these sides, each with its members separated by spaces, for example {@code n1 c1}. */
+    /**
+     * Cuts the network into these sides, each with its members separated by spaces, for example
+     * {@code n1 c1}.
+     */
     public Trial partition(String... sides) {
         return fault(
                 "partition",

@@ -25,7 +25,10 @@ public final class RecordedHistory {
         this.file = file;
     }
 
-    /** Fails if the history breaks one of these consistency models, for example {@code linearizable}. */
+    /**
+     * Fails if the history breaks one of these consistency models, for example
+     * {@code linearizable}.
+     */
     public void assertHolds(String... models) {
         TrialRunner.needOne(models);
         List<String> known = Subject.keys(HistoryJudgement.PROMISES);

@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a test of a cluster with its clients and faults, and asserts promises in runs from many seeds. See {@link Anachron} for an example. */
+/**
+ * Builds a test of a cluster with its clients and faults, and asserts promises in runs from many
+ * seeds. See {@link Anachron} for an example.
+ */
 public final class Trial {
     private static final int LAST_SEED = 20;
 
@@ -43,7 +46,9 @@ public final class Trial {
         return change("cluster.settings." + setting, value);
     }
 
-    /** Changes one value of the scenario by its path, for example {@code duration} to {@code 20s}. */
+    /**
+     * Changes one value of the scenario by its path, for example {@code duration} to {@code 20s}.
+     */
     public Trial change(String path, String value) {
         sets.add(path + "=" + value);
         return this;
@@ -113,10 +118,12 @@ public final class Trial {
     }
 
     /**
-     * Hunts for faults under which the cluster breaks a promise, stalls or throws an exception. It fails with the smallest such
-     * scenario, its story and its page. The hunt has the first of the seeds, and leaves out the faults of this trial.
+     * Hunts for faults under which the cluster breaks a promise, stalls or throws an exception. It
+     * fails with the smallest such scenario, its story and its page. The hunt has the first of the
+     * seeds, and leaves out the faults of this trial.
      *
-     * @param promises the only ones to judge; without any, those of the protocol, {@code liveness} and {@code no-exceptions}
+     * @param promises the only ones to judge; without any, those of the protocol, {@code liveness}
+     *     and {@code no-exceptions}
      */
     public void assertSurvivesHunt(long runs, String... promises) {
         Loaded loaded = load(firstSeed);
@@ -146,7 +153,10 @@ public final class Trial {
         }
     }
 
-    /** The scenario that is run, without the changes of {@link #set} and {@link #change}, ready for {@code anachron run}. */
+    /**
+     * The scenario that is run, without the changes of {@link #set} and {@link #change}, ready for
+     * {@code anachron run}.
+     */
     public String yaml() {
         String clientList = clients.isEmpty() ? "" : "clients:\n" + String.join("", clients);
         String faultList = faults.isEmpty() ? "" : "faults:\n" + String.join("", faults);

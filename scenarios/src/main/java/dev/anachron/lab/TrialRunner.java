@@ -44,7 +44,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Runs the scenarios of a {@link Trial}, and fails the test if a promise is violated or was never tested. The message has the run's story and page. */
+/**
+ * Runs the scenarios of a {@link Trial}, and fails the test if a promise is violated or was never
+ * tested. The message has the run's story and page.
+ */
 final class TrialRunner {
     private static final RunLimits LIMITS = RunLimits.ofEvents(RunLimits.USUAL_EVENTS);
 

@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Finds scenarios by words, the best first. A rare word counts more than a common one (inverse document frequency). A word
- * matches the beginning of another, so that "lock" finds "locks" but not "clock".
+ * Finds scenarios by words, the best first. A rare word counts more than a common one (inverse
+ * document frequency). A word matches the beginning of another, so that "lock" finds "locks" but
+ * not "clock".
  */
 public final class CatalogueSearch {
     private static final Pattern SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}]+");
@@ -19,7 +20,10 @@ public final class CatalogueSearch {
     private static final Pattern ENDING = Pattern.compile(
             "(?<=.{4})(ability|able|ations?|ions?|ness|ing|ency|ent|ity|ies|ed|es|ly|y|e)$|(?<=.{2}[^s])s$");
 
-    /** The list is filled up to this length with scenarios that lack a word, or have it only in their story. */
+    /**
+     * The list is filled up to this length with scenarios that lack a word, or have it only in
+     * their story.
+     */
     private static final int MIN_RESULTS = 8;
 
     private static final double IN_NAME = 3;
@@ -85,7 +89,10 @@ public final class CatalogueSearch {
                 .toList();
     }
 
-    /** A pattern for the forms of a word. After its stem, only what may begin another ending is allowed, so "lease" does not find "least". */
+    /**
+     * A pattern for the forms of a word. After its stem, only what may begin another ending is
+     * allowed, so "lease" does not find "least".
+     */
     private static Pattern stem(String word) {
         String stem = ENDING.matcher(word).replaceFirst("");
         String next = word.equals(stem) || word.equals(stem + "s")

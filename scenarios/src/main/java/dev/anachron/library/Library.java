@@ -22,7 +22,10 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds the text of a scenario: by name in the built-in catalogue, in a file or result folder, or on standard input. It also lists the catalogue. */
+/**
+ * Finds the text of a scenario: by name in the built-in catalogue, in a file or result folder, or
+ * on standard input. It also lists the catalogue.
+ */
 public final class Library {
     private static final String FOLDER = "catalogue";
     private static final String SUFFIX = ".yaml";

@@ -30,8 +30,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scenario as an immutable YAML tree, called a <i>draft</i>, that searches such as shrinking edit by paths like {@code faults.2.for}.
- * Each change returns another draft. Whether it is a valid scenario is checked only when it is read.
+ * A scenario as an immutable YAML tree, called a <i>draft</i>, that searches such as shrinking edit
+ * by paths like {@code faults.2.for}. Each change returns another draft. Whether it is a valid
+ * scenario is checked only when it is read.
  */
 public final class EditableScenario {
     private static final int STORY_WIDTH = 96;
@@ -200,7 +201,9 @@ public final class EditableScenario {
         return Changes.valueAt(tree, List.of(path.split("\\.")));
     }
 
-    /** The draft without a node or client, its links, and the faults that concern only this party. */
+    /**
+     * The draft without a node or client, its links, and the faults that concern only this party.
+     */
     public EditableScenario withoutParty(String name) {
         Tree without = without(tree, name);
         return without instanceof Mapping mapping

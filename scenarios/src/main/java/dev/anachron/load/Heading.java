@@ -22,7 +22,8 @@ public record Heading(String name, String question, String story, List<String> t
     /**
      * Reads only the description of a scenario, which is fast enough for long lists.
      *
-     * @throws InvalidScenarioException if the description is wrong, or if the file is not a scenario
+     * @throws InvalidScenarioException if the description is wrong, or if the file is not a
+     *     scenario
      */
     public static Heading of(Source source) throws InvalidScenarioException {
         Problems problems = new Problems();

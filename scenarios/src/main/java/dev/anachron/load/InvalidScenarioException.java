@@ -48,7 +48,9 @@ public final class InvalidScenarioException extends Exception {
         }
     }
 
-    /** The keys that lead from the top level of the file to each problem, as far as they are known. */
+    /**
+     * The keys that lead from the top level of the file to each problem, as far as they are known.
+     */
     public List<List<String>> paths() {
         return topics.topics().stream().map(Topic::path).toList();
     }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the path of keys and the value at the place of each problem of a scenario, so that the error can show fitting example lines. */
+/**
+ * Finds the path of keys and the value at the place of each problem of a scenario, so that the
+ * error can show fitting example lines.
+ */
 final class ProblemTopics {
     private ProblemTopics() {}
 
@@ -51,7 +54,9 @@ final class ProblemTopics {
             }
         }
         for (Tree.Entry entry : Tree.entriesOf(tree)) {
-            List<String> below = Stream.concat(path.stream(), Stream.of(entry.key().split("[.]", -1))).toList();
+            List<String> below = Stream.concat(
+                            path.stream(), Stream.of(entry.key().split("[.]", -1)))
+                    .toList();
             Optional<Topic> deeper = topicAt(entry.value(), below, place);
             if (deeper.isPresent()) {
                 return deeper;

@@ -15,7 +15,10 @@ import dev.anachron.scenario.Setup;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the knobs of a scenario: the settings that a reader of its page can change with a slider or a menu. */
+/**
+ * Finds the knobs of a scenario: the settings that a reader of its page can change with a slider or
+ * a menu.
+ */
 public final class ScenarioKnobs {
     private final Overrides overrides;
     private final Catalogues catalogues;

@@ -52,7 +52,8 @@ public final class ScenarioLoader {
     }
 
     /**
-     * Loads a scenario with a protocol of the user, which replaces any built-in protocol of that name.
+     * Loads a scenario with a protocol of the user, which replaces any built-in protocol of that
+     * name.
      *
      * @throws InvalidScenarioException with all problems
      */
@@ -75,7 +76,10 @@ public final class ScenarioLoader {
         return new ScenarioLoader(source, overrides, catalogues).read().loaded();
     }
 
-    /** A loaded scenario with its notices as objects, so that a sweep can merge those of its combinations. */
+    /**
+     * A loaded scenario with its notices as objects, so that a sweep can merge those of its
+     * combinations.
+     */
     record Reading(
             Loaded loaded,
             List<Plan> selected,
@@ -169,7 +173,10 @@ public final class ScenarioLoader {
                 undone);
     }
 
-    /** The fingerprints of the set-ups that the author's story and answer describe; null if these are the ones that run. */
+    /**
+     * The fingerprints of the set-ups that the author's story and answer describe; null if these
+     * are the ones that run.
+     */
     private @Nullable WrittenFor writtenFor(Fields top) throws InvalidScenarioException {
         if (top.has(ScenarioReader.WRITTEN_FOR)) {
             return WrittenFor.read(top);

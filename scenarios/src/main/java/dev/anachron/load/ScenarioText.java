@@ -58,7 +58,8 @@ public final class ScenarioText {
     }
 
     /**
-     * The text with the seed and the changes written into it. Sections that stay the same keep their comments.
+     * The text with the seed and the changes written into it. Sections that stay the same keep
+     * their comments.
      *
      * @throws InvalidScenarioException if the text cannot be read
      */
@@ -90,7 +91,10 @@ public final class ScenarioText {
                 .changed(ScenarioTree.parsed(source, ignored), ignored);
     }
 
-    /** Appends a line to the text. If the result is not YAML, writes the tree instead, without comments. */
+    /**
+     * Appends a line to the text. If the result is not YAML, writes the tree instead, without
+     * comments.
+     */
     private static String withLine(Source source, String line, Mapping tree) {
         String longer = source.text() + (source.text().endsWith("\n") ? "" : "\n") + line + "\n";
         return isYaml(new Source(source.name(), longer)) ? longer : TreeWriter.write(tree);

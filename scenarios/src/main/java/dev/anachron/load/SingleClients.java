@@ -14,15 +14,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Edits the clients of a draft scenario for searches. It writes groups ({@code count: 3}) out as single clients, so that a search can
- * remove one and leave the others at their nodes, and it adds copies of a client.
+ * Edits the clients of a draft scenario for searches. It writes groups ({@code count: 3}) out as
+ * single clients, so that a search can remove one and leave the others at their nodes, and it adds
+ * copies of a client.
  */
 public final class SingleClients {
     private static final Trees TREES = new Trees(SourcePosition.option("a draft"));
 
     private SingleClients() {}
 
-    /** Splits the groups with {@code sees: round-robin}. The scenario is unchanged if it would become invalid. */
+    /**
+     * Splits the groups with {@code sees: round-robin}. The scenario is unchanged if it would
+     * become invalid.
+     */
     public static EditableScenario of(EditableScenario draft, Setup setup) {
         return split(draft, setup, false);
     }

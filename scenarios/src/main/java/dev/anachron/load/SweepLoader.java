@@ -21,9 +21,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Loads a scenario once for each combination of a sweep's values, and merges the notices of all. If a variant replaces a whole section,
- * such as {@code network}, it would lose a varied {@code network.latency}; so that value is set again within the variant. A key is reported
- * as unused only if no combination uses it.
+ * Loads a scenario once for each combination of a sweep's values, and merges the notices of all. If
+ * a variant replaces a whole section, such as {@code network}, it would lose a varied
+ * {@code network.latency}; so that value is set again within the variant. A key is reported as
+ * unused only if no combination uses it.
  */
 public final class SweepLoader {
     private static final long FURTHER_NOTICES = 5;
@@ -33,7 +34,10 @@ public final class SweepLoader {
     /** For each varied path, its place in the file or on the command line. */
     private final Map<String, SourcePosition> varied;
 
-    /** Maps the place of each generated {@code --set}, which the user never typed, to the place that messages show. */
+    /**
+     * Maps the place of each generated {@code --set}, which the user never typed, to the place that
+     * messages show.
+     */
     private final Map<SourcePosition, SourcePosition> shownPlaces;
 
     private final List<Repeated> repeated = new ArrayList<>();
@@ -41,7 +45,10 @@ public final class SweepLoader {
     private final Set<String> variantNotices = new LinkedHashSet<>();
     private int mostNotices;
 
-    /** A varied path that is set once more within a variant, for a single client if the variant replaces only that. */
+    /**
+     * A varied path that is set once more within a variant, for a single client if the variant
+     * replaces only that.
+     */
     private record Repeated(String variant, String path, String target) {
         String within() {
             return "variants." + variant + "." + target;
@@ -112,7 +119,10 @@ public final class SweepLoader {
         }
     }
 
-    /** All changes with which {@code run} repeats these variants of a combination; no variants for all. */
+    /**
+     * All changes with which {@code run} repeats these variants of a combination; no variants for
+     * all.
+     */
     public List<String> sets(List<String> combination, List<String> only) {
         return Stream.concat(
                         combination.stream(),

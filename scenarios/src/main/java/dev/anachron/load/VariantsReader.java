@@ -32,8 +32,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the selected variants of a scenario into set-ups, expectations and YAML. It also notes which of them were changed, for example by
- * {@code --set}, so that the author's story and answer no longer fit.
+ * Reads the selected variants of a scenario into set-ups, expectations and YAML. It also notes
+ * which of them were changed, for example by {@code --set}, so that the author's story and answer
+ * no longer fit.
  */
 final class VariantsReader {
     /** Keys of a variant that do not change the set-up. */
@@ -71,7 +72,10 @@ final class VariantsReader {
             new ArrayList<>(),
             new TreeMap<>());
 
-    /** @param writtenFor the set-ups that the text was written for; null if they are the ones that run */
+    /**
+     * @param writtenFor the set-ups that the text was written for; null if they are the ones that
+     *     run
+     */
     VariantsReader(
             Mapping root,
             ScenarioReader head,

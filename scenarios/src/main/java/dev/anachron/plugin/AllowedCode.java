@@ -25,8 +25,9 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Checks a student's classes against {@link AllowedMembers}, and loads none. It holds only for classes that Anachron has compiled
- * itself, since it trusts the bootstrap methods that the compiler chooses. A process for each node would be too slow for a hunt.
+ * Checks a student's classes against {@link AllowedMembers}, and loads none. It holds only for
+ * classes that Anachron has compiled itself, since it trusts the bootstrap methods that the
+ * compiler chooses. A process for each node would be too slow for a hunt.
  */
 final class AllowedCode {
     private static final int MAX_REFUSALS = 20;
@@ -80,7 +81,10 @@ final class AllowedCode {
         }
     }
 
-    /** Whether a class name belongs to the JDK, Anachron or a library. Java would then load that class in place of the checked one. */
+    /**
+     * Whether a class name belongs to the JDK, Anachron or a library. Java would then load that
+     * class in place of the checked one.
+     */
     private static boolean isReserved(String name) {
         ClassLoader loader = AllowedCode.class.getClassLoader();
         return name.matches("(javax?|jdk|sun|com/sun|dev/anachron)/.*")
@@ -132,7 +136,10 @@ final class AllowedCode {
         }
     }
 
-    /** Whether a student's class declares this method itself. An interface does not count, since an inherited method can implement it. */
+    /**
+     * Whether a student's class declares this method itself. An interface does not count, since an
+     * inherited method can implement it.
+     */
     private static boolean isImplemented(ClassNode type, String name, String descriptor) {
         return (type.access & Opcodes.ACC_INTERFACE) == 0
                 && type.methods.stream()

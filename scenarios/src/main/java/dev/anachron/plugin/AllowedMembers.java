@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The parts of the JDK and of Anachron that a student's Java may use, as class files name them. None reaches a file, the network, a
- * thread, the environment or reflection. The build keeps all those out of {@code spi} and {@code base}.
+ * The parts of the JDK and of Anachron that a student's Java may use, as class files name them.
+ * None reaches a file, the network, a thread, the environment or reflection. The build keeps all
+ * those out of {@code spi} and {@code base}.
  */
 final class AllowedMembers {
     /** All their members are allowed, unless refused below. Only these types may be extended. */
@@ -28,7 +29,10 @@ final class AllowedMembers {
             dev/anachron/((spi|base)/[\\w$]+|program/JavaProgram)
             """);
 
-    /** Allowed members of other types; a method is followed by its descriptor. ConcurrentHashMap's methods that first take a long use threads. */
+    /**
+     * Allowed members of other types; a method is followed by its descriptor. ConcurrentHashMap's
+     * methods that first take a long use threads.
+     */
     private static final Pattern MEMBERS = anyOf("""
             \\[.*\\.clone\\(.*
             java/lang/Class\\.(get(Simple|Type|Canonical)?Name|desiredAssertionStatus|isInstance|isAssignableFrom|cast)\\(.*

@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** A checksum of the user's code that depends neither on its folder nor on the time of its build. */
+/**
+ * A checksum of the user's code that depends neither on its folder nor on the time of its build.
+ */
 public final class CodeChecksum {
     private static final Pattern IMPORT =
             Pattern.compile("\\b(import|from|require|require_relative|source|use)\\b");
@@ -62,7 +64,10 @@ public final class CodeChecksum {
         }
     }
 
-    /** Adds a jar's entries, except the manifest and Maven's files, into which build tools write their version and the time. */
+    /**
+     * Adds a jar's entries, except the manifest and Maven's files, into which build tools write
+     * their version and the time.
+     */
     private void addEntries(Path file) throws IOException {
         try (ZipFile jar = new ZipFile(file.toFile())) {
             for (String name : jar.stream().map(ZipEntry::getName).sorted().toList()) {

@@ -77,7 +77,10 @@ record CodeLocation(Path given, Path classes, List<Path> jars) {
         return all;
     }
 
-    /** The names of the classes in alphabetical order, so that protocols are always listed in the same order. */
+    /**
+     * The names of the classes in alphabetical order, so that protocols are always listed in the
+     * same order.
+     */
     List<String> classNames() throws UnusableProtocolException {
         return classFiles().stream()
                 .filter(file -> !file.endsWith("-info.class") && !file.startsWith("META-INF"))
@@ -108,13 +111,19 @@ record CodeLocation(Path given, Path classes, List<Path> jars) {
         }
     }
 
-    /** Whether this place is a library rather than a place of protocols, since it refers to none of these names. */
+    /**
+     * Whether this place is a library rather than a place of protocols, since it refers to none of
+     * these names.
+     */
     boolean isLibrary(List<String> names) throws UnusableProtocolException {
         return !jars.isEmpty()
                 || (Files.isRegularFile(classes) && !classFiles().isEmpty() && !refersTo(names));
     }
 
-    /** Whether this place refers to a class whose name begins like one of these. It loads no class, since that may need optional jars. */
+    /**
+     * Whether this place refers to a class whose name begins like one of these. It loads no class,
+     * since that may need optional jars.
+     */
     boolean refersTo(List<String> names) throws UnusableProtocolException {
         // Class files name classes with slashes, in UTF-8 (JVMS 4.2.1).
         List<String> internal = names.stream()

@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prepares a student's program to run from a copy of the submission, with the lab, the grades and other students' work hidden from it. */
+/**
+ * Prepares a student's program to run from a copy of the submission, with the lab, the grades and
+ * other students' work hidden from it.
+ */
 final class ConfinedCopy {
     private ConfinedCopy() {}
 
@@ -52,7 +55,10 @@ final class ConfinedCopy {
         return new ProgramProtocol(copy.with(arguments), confinement);
     }
 
-    /** The folder of a submission. For a single file, this folder may hold the work of the whole class. */
+    /**
+     * The folder of a submission. For a single file, this folder may hold the work of the whole
+     * class.
+     */
     private static Path folderOf(Path place) {
         return Files.isDirectory(place) ? place : place.toAbsolutePath().resolveSibling("");
     }

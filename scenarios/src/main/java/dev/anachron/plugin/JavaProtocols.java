@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Loads the protocols in a user's jars and folders. If they host a library, the classes are rewritten, and loaded once per release of it. */
+/**
+ * Loads the protocols in a user's jars and folders. If they host a library, the classes are
+ * rewritten, and loaded once per release of it.
+ */
 final class JavaProtocols implements AutoCloseable {
     static final String LOADER = "own protocols";
 
@@ -82,7 +85,10 @@ final class JavaProtocols implements AutoCloseable {
         return new ProtocolFinder(places, loader);
     }
 
-    /** The places of each release, in the order given. Without two releases of one library, all have the empty name. */
+    /**
+     * The places of each release, in the order given. Without two releases of one library, all have
+     * the empty name.
+     */
     private static Map<String, List<CodeLocation>> releases(List<CodeLocation> places)
             throws UnusableProtocolException {
         Map<String, Set<String>> libraryReleases = new LinkedHashMap<>();

@@ -106,7 +106,10 @@ public final class OwnProtocols implements AutoCloseable {
         return loaded == null ? List.of() : loaded.arguments;
     }
 
-    /** Loads the protocols from these jars, folders and source files, with arguments for the program among them. */
+    /**
+     * Loads the protocols from these jars, folders and source files, with arguments for the program
+     * among them.
+     */
     public static OwnProtocols from(List<Path> places, List<String> arguments)
             throws UnusableProtocolException {
         return from(places, arguments, new Safeguards.None());
@@ -133,8 +136,8 @@ public final class OwnProtocols implements AutoCloseable {
     }
 
     /**
-     * Loads the user's classes again, now with their {@code assert} statements checked. Only runs in which a failed one crashes
-     * its node need that; others go on ignoring them, as Java does.
+     * Loads the user's classes again, now with their {@code assert} statements checked. Only runs
+     * in which a failed one crashes its node need that; others go on ignoring them, as Java does.
      *
      * @return whether there are new classes, for which scenarios must be loaded again
      */
@@ -290,7 +293,10 @@ public final class OwnProtocols implements AutoCloseable {
         }
     }
 
-    /** Whether a scenario must be loaded again, since the classes that it needs have changed; see {@link #checkAssertions}. */
+    /**
+     * Whether a scenario must be loaded again, since the classes that it needs have changed; see
+     * {@link #checkAssertions}.
+     */
     public static boolean changeFor(Scenario scenario) {
         return scenario.variants().stream()
                         .anyMatch(variant -> variant.setup().cluster().work().exceptionsCrash())

@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the classes in a user's jars and folders that implement {@link Protocol}, and instantiates those with a constructor without parameters. */
+/**
+ * Finds the classes in a user's jars and folders that implement {@link Protocol}, and instantiates
+ * those with a constructor without parameters.
+ */
 final class ProtocolFinder {
     private static final String SOURCE = ".java";
     private static final Pattern IMPLEMENTS = Pattern.compile("implements [\\w, ]*\\bProtocol\\b");
@@ -50,7 +53,10 @@ final class ProtocolFinder {
         return libraries;
     }
 
-    /** The first place that may hold a protocol, since it refers to one of these names; null if there is none. */
+    /**
+     * The first place that may hold a protocol, since it refers to one of these names; null if
+     * there is none.
+     */
     private @Nullable CodeLocation nextPlace(List<String> names) throws UnusableProtocolException {
         for (CodeLocation place : libraries) {
             if (!place.isLibrary(names)) {
@@ -60,7 +66,10 @@ final class ProtocolFinder {
         return null;
     }
 
-    /** Adds the protocols of a place, and returns the names of all its types that other protocols may extend. */
+    /**
+     * Adds the protocols of a place, and returns the names of all its types that other protocols
+     * may extend.
+     */
     private List<String> add(CodeLocation found) throws UnusableProtocolException {
         Path place = found.given();
         int before = protocols.size();

@@ -24,7 +24,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Joins one protocol's copies for several releases of its library. Each node uses the copy that its setting {@code release} names. */
+/**
+ * Joins one protocol's copies for several releases of its library. Each node uses the copy that its
+ * setting {@code release} names.
+ */
 final class Releases implements Protocol {
     static final String SETTING = "release";
 

@@ -15,7 +15,10 @@ final class SourceZip {
 
     private SourceZip() {}
 
-    /** A temporary folder for a zip of sources, also one alone in a folder; otherwise the place itself. */
+    /**
+     * A temporary folder for a zip of sources, also one alone in a folder; otherwise the place
+     * itself.
+     */
     static Path unpacked(Path place, boolean evenWithClasses) throws UnusableProtocolException {
         String[] names = place.toFile().list((folder, name) -> !name.startsWith("."));
         Path file = names != null && names.length == 1 ? place.resolve(names[0]) : place;

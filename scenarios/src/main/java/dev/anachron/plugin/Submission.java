@@ -17,13 +17,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the program in a folder that a student has handed in, and lists the files that are safe to copy. */
+/**
+ * Finds the program in a folder that a student has handed in, and lists the files that are safe to
+ * copy.
+ */
 final class Submission {
     private static final int DEPTH = 12;
 
     private Submission() {}
 
-    /** The plain files of a submission. Links could lead to the lab or to another student, so they are left out, and refused if they would be read as code. */
+    /**
+     * The plain files of a submission. Links could lead to the lab or to another student, so they
+     * are left out, and refused if they would be read as code.
+     */
     static List<Path> files(Path place) throws UnusableProtocolException {
         try (Stream<Path> all = Files.walk(place)) {
             List<Path> files = new ArrayList<>();
@@ -58,7 +64,10 @@ final class Submission {
                 || place.relativize(file).toString().matches("(?s)(.*[/\\\\])?\\..*");
     }
 
-    /** Whether the file is in a folder of Git or macOS, or in a Python environment, which PEP 405 marks by {@code pyvenv.cfg}. */
+    /**
+     * Whether the file is in a folder of Git or macOS, or in a Python environment, which PEP 405
+     * marks by {@code pyvenv.cfg}.
+     */
     private static boolean isInToolFolder(Path place, Path file) {
         Path folder = place;
         for (Path name : place.relativize(file)) {
@@ -75,7 +84,8 @@ final class Submission {
     /**
      * The place itself, unless it is a folder of sources.
      *
-     * @param onlySources whether to pass over classes and jars, such as those that an editor has left
+     * @param onlySources whether to pass over classes and jars, such as those that an editor has
+     *     left
      */
     static Path codeIn(Path place, boolean onlySources) throws UnusableProtocolException {
         if (!Files.isDirectory(place) || Program.in(place) != null) {

@@ -1,4 +1,6 @@
-/** Loads the protocols that a user names with {@code --with}: sources, classes, jars and programs. */
+/**
+ * Loads the protocols that a user names with {@code --with}: sources, classes, jars and programs.
+ */
 @NullMarked
 package dev.anachron.plugin;
 

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload workload) {
     private static final Long UNAVAILABLE_CODE = 11L;
 
-    /** Checks a program's reply and passes it on to its client. The node has applied its log up to {@code applied}. */
+    /**
+     * Checks a program's reply and passes it on to its client. The node has applied its log up to
+     * {@code applied}.
+     */
     void answer(String client, ProgramMessage reply, Version applied, Outbox out) {
         Request request = run.lastOf(client);
         if (request == null) {
@@ -73,7 +76,9 @@ record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload work
         if (List.of("null", "\"\"").contains(error.values().getOrDefault("leader", "null"))) {
             return null;
         }
-        return context.nodes().stream().filter(node -> node.name().equals(error.text("leader"))).findFirst()
+        return context.nodes().stream()
+                .filter(node -> node.name().equals(error.text("leader")))
+                .findFirst()
                 .orElseThrow(() -> WireValues.malformed(error, "leader", "the name of a node"));
     }
 }

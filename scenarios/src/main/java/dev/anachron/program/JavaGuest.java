@@ -59,7 +59,10 @@ public final class JavaGuest implements Guest {
     private long factBytes;
     private int loopTurns;
 
-    /** Ends a handler. It is an error, so that the program's own {@code catch (Exception e)} lets it pass. */
+    /**
+     * Ends a handler. It is an error, so that the program's own {@code catch (Exception e)} lets it
+     * pass.
+     */
     private static final class StopError extends Error {
         StopError(String why) {
             super(why);

@@ -5,9 +5,10 @@ import dev.anachron.base.SimTime;
 import java.util.Map;
 
 /**
- * A program in one Java source file that exchanges Maelstrom's messages, for {@code protocol: program}. It runs inside
- * Anachron, since a Java process for each start of a node would be too slow for a hunt. Static fields are private to a node,
- * and lost in a crash. It must use no threads, and only the time and the random numbers given here.
+ * A program in one Java source file that exchanges Maelstrom's messages, for
+ * {@code protocol: program}. It runs inside Anachron, since a Java process for each start of a node
+ * would be too slow for a hunt. Static fields are private to a node, and lost in a crash. It must
+ * use no threads, and only the time and the random numbers given here.
  *
  * <p>JSON values are maps, lists, texts, {@code Long}, {@code Double}, {@code Boolean} and null.
  */

@@ -26,7 +26,10 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** Rewrites and loads the classes of a {@link JavaProgram}, and starts it. With static fields, each start of a node loads them again. */
+/**
+ * Rewrites and loads the classes of a {@link JavaProgram}, and starts it. With static fields, each
+ * start of a node loads them again.
+ */
 public final class JavaProgramClasses implements Sandbox.Opened {
     static final String LOADER = "program";
     private static final String GUEST = Type.getInternalName(JavaGuest.class);
@@ -90,7 +93,9 @@ public final class JavaProgramClasses implements Sandbox.Opened {
         classes.put(type.name.replace('/', '.'), writer.toByteArray());
     }
 
-    /** Keeps a program from ending Anachron, from hanging it, and from printing among its output. */
+    /**
+     * Keeps a program from ending Anachron, from hanging it, and from printing among its output.
+     */
     private static void rewrite(InsnList code) {
         for (AbstractInsnNode instruction : code.toArray()) {
             switch (instruction) {

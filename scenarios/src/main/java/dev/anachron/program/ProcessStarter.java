@@ -26,7 +26,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the processes of one run, each with its environment, seed and virtual clock, and deletes their temporary files in the end. */
+/**
+ * Starts the processes of one run, each with its environment, seed and virtual clock, and deletes
+ * their temporary files in the end.
+ */
 final class ProcessStarter {
 
     private final ProgramProtocol protocol;

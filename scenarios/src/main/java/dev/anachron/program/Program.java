@@ -108,7 +108,10 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         }
     }
 
-    /** The command with an interpreter of this machine, which is tried first. A path that the script names is never trusted. */
+    /**
+     * The command with an interpreter of this machine, which is tried first. A path that the script
+     * names is never trusted.
+     */
     private List<String> interpretedIn(Launcher launcher) throws IOException {
         List<String> words = new ArrayList<>(command);
         Matcher named = SHEBANG.matcher(firstLine(file).strip());
@@ -128,7 +131,10 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         return !command.isEmpty() || isGo();
     }
 
-    /** The interpreter, the script and its arguments; empty unless it is a script for plain {@code python3}. */
+    /**
+     * The interpreter, the script and its arguments; empty unless it is a script for plain
+     * {@code python3}.
+     */
     List<String> asPython() {
         if (command.isEmpty()
                 || command.getFirst().matches("(.*[/\\\\])?python[3.\\d]*(\\.exe)?")) {
@@ -143,12 +149,18 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         return Collections.unmodifiableList(words);
     }
 
-    /** Whether the program is a package of sources in Go, which is built to read the virtual clock by itself. */
+    /**
+     * Whether the program is a package of sources in Go, which is built to read the virtual clock
+     * by itself.
+     */
     boolean isGo() {
         return GoPackage.isAt(file);
     }
 
-    /** Whether the program is a finished binary that asks the system itself for the time: a static one, or one of Go. */
+    /**
+     * Whether the program is a finished binary that asks the system itself for the time: a static
+     * one, or one of Go.
+     */
     public boolean isStatic() {
         if (!FileStart.begin(file).equals("\u007fELF")) {
             return false;
@@ -158,7 +170,10 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         return !head.contains("/ld-") || head.contains("\4\0\0\0Go\0\0");
     }
 
-    /** Explains why the program did not start. Mostly its first line names an interpreter that is not installed. */
+    /**
+     * Explains why the program did not start. Mostly its first line names an interpreter that is
+     * not installed.
+     */
     String obstacle(IOException refusal) {
         String named = firstLine(file);
         return named.startsWith("#!")

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A node's simulated disk, which its program uses by messages. It maps texts to JSON values, and each save is one record. */
+/**
+ * A node's simulated disk, which its program uses by messages. It maps texts to JSON values, and
+ * each save is one record.
+ */
 final class ProgramDisk {
     /** The receiver of those messages. */
     static final String NAME = "disk";

@@ -20,7 +20,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the {@code @anachron} lines of one process into facts for the trace, and tracks the role, commit index and state that they report. */
+/**
+ * Turns the {@code @anachron} lines of one process into facts for the trace, and tracks the role,
+ * commit index and state that they report.
+ */
 final class ProgramFacts implements ConsensusState {
     private static final Described NO_OP = new Phrase("no-op");
 
@@ -142,9 +145,12 @@ final class ProgramFacts implements ConsensusState {
 
     private NodeId node(FactLine line, String field) {
         String name = line.text(field);
-        return context.nodes().stream().filter(node -> node.name().equals(name)).findFirst()
+        return context.nodes().stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
                 .orElseThrow(() -> line.malformed("unknown node '" + name + "'"
-                        + Nearest.expectation(name, context.nodes().stream().map(NodeId::name).toList())));
+                        + Nearest.expectation(
+                                name, context.nodes().stream().map(NodeId::name).toList())));
     }
 
     boolean hasRole() {

@@ -41,12 +41,18 @@ import org.jspecify.annotations.Nullable;
  * its disk. When a wait of the process ends in virtual time, a timer wakes it.
  */
 final class ProgramNode implements Node {
-    /** Each node's clock starts this much behind the previous node's, since programs seed their random numbers with the time. */
+    /**
+     * Each node's clock starts this much behind the previous node's, since programs seed their
+     * random numbers with the time.
+     */
     private static final long START_GAP_NANOS = 1_013_007;
 
     private static final long HANDSHAKE_POLL_NANOS = SimTime.MILLI;
 
-    /** Messages of a node to itself take no time, so that a program that answers each with another would never end. */
+    /**
+     * Messages of a node to itself take no time, so that a program that answers each with another
+     * would never end.
+     */
     private static final int TO_SELF_AT_MOST = 10_000;
 
     private final NodeContext context;
@@ -76,7 +82,10 @@ final class ProgramNode implements Node {
     private long sentCount;
     private long serviceAnswers;
 
-    /** The timer for the end of a program's wait. Many waits do nothing, so it is traced only for programs that note facts. */
+    /**
+     * The timer for the end of a program's wait. Many waits do nothing, so it is traced only for
+     * programs that note facts.
+     */
     private record Wake(boolean traced) implements Timer {
         @Override
         public boolean isTraced() {

@@ -256,12 +256,17 @@ public final class ProgramProtocol implements Protocol {
         remarks.add(sentence);
     }
 
-    /** The last log lines of the latest run. They are kept here, since a run that a failing program aborts leaves no trace. */
+    /**
+     * The last log lines of the latest run. They are kept here, since a run that a failing program
+     * aborts leaves no trace.
+     */
     public List<LogLine> lastLines() {
         return lastLines;
     }
 
-    /** The moment from which all nodes of the latest run took requests, with {@code as-maelstrom}. */
+    /**
+     * The moment from which all nodes of the latest run took requests, with {@code as-maelstrom}.
+     */
     public long readyNanos() {
         return readyNanos;
     }
@@ -361,7 +366,10 @@ public final class ProgramProtocol implements Protocol {
                 .findFirst();
     }
 
-    /** Refuses a program with timers of its own if there is no {@code /proc}. Each step is then so slow that the timers would outrun the simulation. */
+    /**
+     * Refuses a program with timers of its own if there is no {@code /proc}. Each step is then so
+     * slow that the timers would outrun the simulation.
+     */
     void refuseUnseenTimers(Guest started) {
         if (!hasNoTimers
                 && !Threads.canBeSeen()

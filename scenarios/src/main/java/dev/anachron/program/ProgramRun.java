@@ -29,7 +29,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a user's program. Starts and ends the nodes' processes, and holds what they share: services, clients' requests and noted facts. */
+/**
+ * One run of a user's program. Starts and ends the nodes' processes, and holds what they share:
+ * services, clients' requests and noted facts.
+ */
 final class ProgramRun implements Protocol {
     private static final int LAST_LINES = 1000;
 
@@ -81,7 +84,10 @@ final class ProgramRun implements Protocol {
         return new ProgramNode(context, this);
     }
 
-    /** Ends the node's previous process, if any, and starts the program with clocks that are ahead by this much. */
+    /**
+     * Ends the node's previous process, if any, and starts the program with clocks that are ahead
+     * by this much.
+     */
     Guest start(NodeContext context, long aheadNanos) {
         stop(context.self());
         Guest fresh = startUnlessEnding(context, aheadNanos);
@@ -127,7 +133,10 @@ final class ProgramRun implements Protocol {
         }
     }
 
-    /** Blocks for ever if Java is shutting down. After Ctrl-C, a run must neither start a program nor blame one for having ended. */
+    /**
+     * Blocks for ever if Java is shutting down. After Ctrl-C, a run must neither start a program
+     * nor blame one for having ended.
+     */
     static void awaitEndOfJava() {
         while (javaEnds) {
             LockSupport.park();

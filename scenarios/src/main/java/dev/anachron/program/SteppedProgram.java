@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
-/** Starts nodes of a program that gets its time with each input line ({@link SteppedProcess}), and reuses idle processes for later nodes. */
+/**
+ * Starts nodes of a program that gets its time with each input line ({@link SteppedProcess}), and
+ * reuses idle processes for later nodes.
+ */
 final class SteppedProgram {
     private final Program program;
     private final Launcher launcher;

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces Java's blocking calls in a rewritten library. A call goes through if it need not wait, and is refused if it would block the simulation. */
+/**
+ * Replaces Java's blocking calls in a rewritten library. A call goes through if it need not wait,
+ * and is refused if it would block the simulation.
+ */
 public final class BlockingCalls {
     private static final long LOCK_SECONDS = 5;
 
@@ -30,7 +33,10 @@ public final class BlockingCalls {
         }
     }
 
-    /** Whether a future of Java's would block. A library's own future blocks by some other call, which is rewritten, too. */
+    /**
+     * Whether a future of Java's would block. A library's own future blocks by some other call,
+     * which is rewritten, too.
+     */
     private static boolean waits(Future<?> future) {
         return (future instanceof CompletableFuture
                         || future instanceof FutureTask
@@ -89,7 +95,10 @@ public final class BlockingCalls {
         queue.put(item);
     }
 
-    /** Another run of this process may hold a static lock for a moment, so only a long wait is refused. */
+    /**
+     * Another run of this process may hold a static lock for a moment, so only a long wait is
+     * refused.
+     */
     @InsteadOf(Lock.class)
     @SuppressWarnings("LockNotBeforeTry") // its caller unlocks
     public static void lock(Lock lock) {

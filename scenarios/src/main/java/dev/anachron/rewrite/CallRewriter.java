@@ -106,7 +106,10 @@ final class CallRewriter extends MethodVisitor {
         }
     }
 
-    /** Pushes the argument without which a constructor would ask the machine, and returns the descriptor with it. */
+    /**
+     * Pushes the argument without which a constructor would ask the machine, and returns the
+     * descriptor with it.
+     */
     private String pushDefault(String owner, String descriptor) {
         if (descriptor.equals("()V") && owner.equals("java/util/Date")) {
             call(ClockCalls.class, "currentTimeMillis", "()J");

@@ -12,7 +12,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
-/** Makes one class of a library deterministic: redirects its calls, isolates its static initializer, and replaces its identity hash code. */
+/**
+ * Makes one class of a library deterministic: redirects its calls, isolates its static initializer,
+ * and replaces its identity hash code.
+ */
 final class ClassRewriter extends ClassVisitor {
     private static final String OBJECT = "java/lang/Object";
     private static final String ENVIRONMENT = Substitutes.name(Environment.class);
@@ -124,7 +127,10 @@ final class ClassRewriter extends ClassVisitor {
         super.visitEnd();
     }
 
-    /** Sets the hash code right after {@code super()}. If it were set at first use, a static object's would depend on earlier runs. */
+    /**
+     * Sets the hash code right after {@code super()}. If it were set at first use, a static
+     * object's would depend on earlier runs.
+     */
     private final class Constructor extends MethodVisitor {
         private int otherObjects;
 
@@ -161,7 +167,10 @@ final class ClassRewriter extends ClassVisitor {
         }
     }
 
-    /** Isolates a static initializer from the node. Only the first run executes it, so it must not use up the node's random numbers. */
+    /**
+     * Isolates a static initializer from the node. Only the first run executes it, so it must not
+     * use up the node's random numbers.
+     */
     private final class Initializer extends MethodVisitor {
         private final Label start = new Label();
 

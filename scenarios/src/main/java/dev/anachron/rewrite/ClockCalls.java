@@ -9,7 +9,9 @@ import java.util.Calendar;
 import java.util.Locale;
 import java.util.TimeZone;
 
-/** Replaces Java's clocks in a rewritten library by those of the running node. The time zone is UTC. */
+/**
+ * Replaces Java's clocks in a rewritten library by those of the running node. The time zone is UTC.
+ */
 public final class ClockCalls {
     private ClockCalls() {}
 

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * Outside a handler, the library sees the real machine.
  */
 public final class Environment {
-    /** The most loop turns in one handler. They are counted, not timed, so that a spinning run ends at the same place on every machine. */
+    /**
+     * The most loop turns in one handler. They are counted, not timed, so that a spinning run ends
+     * at the same place on every machine.
+     */
     static final int ITERATIONS = 20_000_000;
 
     /** The day on which wall clocks start, since libraries take the time 0 for "never". */
@@ -84,12 +87,18 @@ public final class Environment {
         this.identities = (long) name.hashCode() << Integer.SIZE;
     }
 
-    /** From now until the end of the next handler, rewritten code on this thread belongs to this node. */
+    /**
+     * From now until the end of the next handler, rewritten code on this thread belongs to this
+     * node.
+     */
     public void enter() {
         RUNNING.get().environment = this;
     }
 
-    /** Runs a handler of the node. A refused call ends it with an exception, even if the library has caught that. */
+    /**
+     * Runs a handler of the node. A refused call ends it with an exception, even if the library has
+     * caught that.
+     */
     public void handle(Runnable handler) {
         enter();
         iterations = 0;

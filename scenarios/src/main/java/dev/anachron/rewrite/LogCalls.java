@@ -18,7 +18,10 @@ import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Redirects a rewritten library's logging (SLF4J, Log4j 2, Java's loggers and {@code System.out}) to the running node, from {@code info} up. */
+/**
+ * Redirects a rewritten library's logging (SLF4J, Log4j 2, Java's loggers and {@code System.out})
+ * to the running node, from {@code info} up.
+ */
 public final class LogCalls {
     private static final List<String> LEVELS = List.of("info", "warn", "error", "fatal");
 
@@ -57,7 +60,9 @@ public final class LogCalls {
         }
     }
 
-    /** A logger of SLF4J or Log4j 2, whose interfaces name the same levels and fill the same braces. */
+    /**
+     * A logger of SLF4J or Log4j 2, whose interfaces name the same levels and fill the same braces.
+     */
     public static Object logger(@Nullable Object name, Class<?> type) {
         String named = name instanceof Class<?> owner
                 ? owner.getName()
@@ -99,7 +104,10 @@ public final class LogCalls {
                 level, () -> format(arguments), last instanceof Throwable thrown ? thrown : null);
     }
 
-    /** Fills the braces of the pattern with the arguments after it. The pattern is the first argument, or the second after a marker. */
+    /**
+     * Fills the braces of the pattern with the arguments after it. The pattern is the first
+     * argument, or the second after a marker.
+     */
     private static String format(Object[] arguments) {
         List<Object> all = Stream.of(arguments)
                 .flatMap(argument -> argument instanceof Object[] rest

@@ -10,7 +10,10 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Turns each method or constructor reference in a class into a generated lambda, so that {@link CallRewriter} sees its call, too. */
+/**
+ * Turns each method or constructor reference in a class into a generated lambda, so that
+ * {@link CallRewriter} sees its call, too.
+ */
 final class MethodReferences extends ClassVisitor {
     private static final int GENERATED =
             Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
@@ -146,7 +149,10 @@ final class MethodReferences extends ClassVisitor {
         };
     }
 
-    /** Writes a method that passes a serialized form through {@link SerializedReferences}, once for each reference. */
+    /**
+     * Writes a method that passes a serialized form through {@link SerializedReferences}, once for
+     * each reference.
+     */
     private void writeAsCompiled() {
         Type text = Type.getType(String.class);
         String descriptor = Type.getMethodDescriptor(

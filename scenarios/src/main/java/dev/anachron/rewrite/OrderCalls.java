@@ -15,7 +15,10 @@ import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces Java's set and map factories in a rewritten library by ones in insertion order, since Java's own order differs between processes. */
+/**
+ * Replaces Java's set and map factories in a rewritten library by ones in insertion order, since
+ * Java's own order differs between processes.
+ */
 public final class OrderCalls {
     private static final ClassValue<Boolean> HAS_IDENTITY = new ClassValue<>() {
         @Override

@@ -8,11 +8,17 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
-/** Replaces Java's randomness in a rewritten library by the running node's. The generators ask the node each time, so static fields may keep them. */
+/**
+ * Replaces Java's randomness in a rewritten library by the running node's. The generators ask the
+ * node each time, so static fields may keep them.
+ */
 public final class RandomCalls {
     private RandomCalls() {}
 
-    /** Stands for {@link Random} and for {@link ThreadLocalRandom}. With a seed it is an ordinary generator. */
+    /**
+     * Stands for {@link Random} and for {@link ThreadLocalRandom}. With a seed it is an ordinary
+     * generator.
+     */
     public static class NodeRandom extends Random {
         private static final NodeRandom SHARED = new NodeRandom();
 
@@ -42,7 +48,10 @@ public final class RandomCalls {
             return seeded ? super.next(bits) : (int) (seed() >>> (Long.SIZE - bits));
         }
 
-        /** Java's generator caches every second number for the next call, which could come from another run. */
+        /**
+         * Java's generator caches every second number for the next call, which could come from
+         * another run.
+         */
         @Override
         public synchronized double nextGaussian() {
             return seeded ? super.nextGaussian() : new Random(seed()).nextGaussian();

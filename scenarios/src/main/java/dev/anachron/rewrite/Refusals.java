@@ -5,7 +5,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the calls that a simulated library may never make (threads, sockets, sleeping, processes), each with the reason for the user. */
+/**
+ * Lists the calls that a simulated library may never make (threads, sockets, sleeping, processes),
+ * each with the reason for the user.
+ */
 final class Refusals {
     /** @param calls matches a class without {@code java/}, a dot, a method and its descriptor */
     private record Rule(Pattern calls, UnaryOperator<String> words) {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 
 /**
- * Loads rewritten classes from its own jars, or else from those of its parent. Only Java and Anachron are shared with the parent,
- * so a library may bring its own Jackson or ASM.
+ * Loads rewritten classes from its own jars, or else from those of its parent. Only Java and
+ * Anachron are shared with the parent, so a library may bring its own Jackson or ASM.
  */
 public final class RewritingClassLoader extends URLClassLoader {
     public RewritingClassLoader(String name, List<URL> jars, ClassLoader parent) {

@@ -3,7 +3,10 @@ package dev.anachron.rewrite;
 import java.lang.invoke.SerializedLambda;
 import java.util.stream.IntStream;
 
-/** Keeps rewritten method references deserializable, since the compiler's code for that accepts only their original targets. */
+/**
+ * Keeps rewritten method references deserializable, since the compiler's code for that accepts only
+ * their original targets.
+ */
 public final class SerializedReferences {
     private SerializedReferences() {}
 

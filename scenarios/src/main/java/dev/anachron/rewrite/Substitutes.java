@@ -20,7 +20,10 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Looks up the substitute for a method or class of Java in rewritten code. Substitute methods are found by their {@link InsteadOf} annotation. */
+/**
+ * Looks up the substitute for a method or class of Java in rewritten code. Substitute methods are
+ * found by their {@link InsteadOf} annotation.
+ */
 final class Substitutes {
     /** Rewritten code makes and extends the second class instead of the first. */
     private static final Map<String, String> SUBCLASSES = Map.of(

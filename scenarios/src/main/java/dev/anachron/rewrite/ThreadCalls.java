@@ -10,7 +10,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps a rewritten library from starting threads. A pool is refused only at its first task, since libraries often make one that they never use. */
+/**
+ * Keeps a rewritten library from starting threads. A pool is refused only at its first task, since
+ * libraries often make one that they never use.
+ */
 public final class ThreadCalls {
     private ThreadCalls() {}
 
@@ -31,7 +34,9 @@ public final class ThreadCalls {
         };
     }
 
-    /** Stands for a new pool from {@link Executors}, most of which hide their factories of threads. */
+    /**
+     * Stands for a new pool from {@link Executors}, most of which hide their factories of threads.
+     */
     public static ScheduledExecutorService pool(ExecutorService unused) {
         unused.shutdown();
         return new ScheduledPool(1);

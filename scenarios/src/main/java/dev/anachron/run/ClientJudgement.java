@@ -45,8 +45,9 @@ public final class ClientJudgement {
     private static final List<Measure> COUNTS = List.of(Measures.ABORTS, Measures.OK_FRACTION);
     private static final List<Measure> ORDER_MEASURES =
             List.of(Measures.LOST_WRITES, Measures.STALE_READS, new StaleVersions());
-    private static final List<Measure> WAIT_MEASURES =
-            Stream.concat(OperationLatency.ALL.stream(), Stream.of(Measures.OUTAGE)).toList();
+    private static final List<Measure> WAIT_MEASURES = Stream.concat(
+                    OperationLatency.ALL.stream(), Stream.of(Measures.OUTAGE))
+            .toList();
 
     /** The meanings that differ from those in a run with a trace. */
     private static final Map<Measure, String> SUMMARIES = Map.of(
@@ -56,7 +57,9 @@ public final class ClientJudgement {
                     "How many reads missed a change that had been acknowledged before they began.",
             Measures.OUTAGE, "The longest time in which the requests of one client were missed.");
 
-    /** A placeholder, since a set-up needs a protocol and that of a recorded system is not known. */
+    /**
+     * A placeholder, since a set-up needs a protocol and that of a recorded system is not known.
+     */
     private record UnknownProtocol(String name) implements Protocol {
         @Override
         public Node create(NodeContext context) {
@@ -99,7 +102,9 @@ public final class ClientJudgement {
         if (IsolationChecker.judges(history)) {
             Dossier dossier = Dossier.ofClients(history);
             return Judgement.findings(
-                    Checkers.OF_TRANSACTIONS.stream().filter(checker -> checker.concerns(history)).toList(),
+                    Checkers.OF_TRANSACTIONS.stream()
+                            .filter(checker -> checker.concerns(history))
+                            .toList(),
                     checker -> checker.judge(dossier));
         }
         List<Finding> findings =
@@ -128,7 +133,9 @@ public final class ClientJudgement {
             List<Finding> findings,
             boolean ordered,
             boolean timed) {
-        History sent = history.with(history.operations().stream().filter(operation -> operation.process() != Operation.BEFORE_ALL).toList());
+        History sent = history.with(history.operations().stream()
+                .filter(operation -> operation.process() != Operation.BEFORE_ALL)
+                .toList());
         Dossier withoutInitial = Dossier.ofClients(sent, recorded);
         Dossier withInitial = Dossier.ofClients(history, recorded);
         List<Measured> measures = Stream.of(

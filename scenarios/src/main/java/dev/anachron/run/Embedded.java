@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Builds the JSON that a report page embeds to run its scenario again: the "request", with YAML, changes, seed, knobs and a lesson's exercises. */
+/**
+ * Builds the JSON that a report page embeds to run its scenario again: the "request", with YAML,
+ * changes, seed, knobs and a lesson's exercises.
+ */
 public final class Embedded {
     private Embedded() {}
 
@@ -85,7 +88,10 @@ public final class Embedded {
         return request;
     }
 
-    /** Migrates a stored page's request to today's format. If its settings then differ from the result's, uses the result's scenario; empty if refused. */
+    /**
+     * Migrates a stored page's request to today's format. If its settings then differ from the
+     * result's, uses the result's scenario; empty if refused.
+     */
     public static String ofStored(String request, StoredResult result)
             throws DamagedResultException {
         int format = ScenarioHeader.format(result.scenarioText());

@@ -32,14 +32,20 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the report of the {@code check} command from a recorded history and its verdicts. It shifts the times for the charts and adds measures. */
+/**
+ * Builds the report of the {@code check} command from a recorded history and its verdicts. It
+ * shifts the times for the charts and adds measures.
+ */
 public record FileReport(
         History history,
         Map<Integer, RecordedTimes> moved,
         List<FaultReport> faults,
         KnownOrder order,
         HistoryReport.Source source) {
-    /** A file's transactions may have any values, so their text comes from the file and not from statements. */
+    /**
+     * A file's transactions may have any values, so their text comes from the file and not from
+     * statements.
+     */
     private static final Command TRANSACTION = new Command.Transaction(List.of());
 
     /** @param words an operation in the terms of the file */

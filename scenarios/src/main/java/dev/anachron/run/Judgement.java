@@ -48,7 +48,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Judges a run: picks the checkers that apply, computes the measures, and compares both with the expectations. It also formats the measured numbers. */
+/**
+ * Judges a run: picks the checkers that apply, computes the measures, and compares both with the
+ * expectations. It also formats the measured numbers.
+ */
 public final class Judgement {
 
     private static final double MS_PER_S = 1000;
@@ -65,7 +68,10 @@ public final class Judgement {
 
     private final Function<Simulated, List<Checker>> checkers;
     private final List<Measure> measures;
-    /** Each measure with its summary, but without a value. The summaries are made once, since that takes as long as many measures do. */
+    /**
+     * Each measure with its summary, but without a value. The summaries are made once, since that
+     * takes as long as many measures do.
+     */
     private final List<Measured> templates;
 
     /** @param checkers chooses the checkers for a run */
@@ -85,7 +91,10 @@ public final class Judgement {
         return WithstoodFaults.mark(runs.parallelStream().map(DEFAULT::judge).toList(), selected);
     }
 
-    /** Judges a run with the whole catalogue, but leaves a promise undecided if its search needs more than these steps. */
+    /**
+     * Judges a run with the whole catalogue, but leaves a promise undecided if its search needs
+     * more than these steps.
+     */
     public static Judged within(long budget, Simulated run) {
         return DEFAULT.judge(
                 run,
@@ -94,7 +103,9 @@ public final class Judgement {
                         dossier));
     }
 
-    /** Judges a run for statistics, which need no reasons for the promises that follow from others. */
+    /**
+     * Judges a run for statistics, which need no reasons for the promises that follow from others.
+     */
     public static Judged inShort(Simulated run) {
         return DEFAULT.judge(
                 run, (checkers, dossier) -> CheckerRunner.judge(checkers, dossier, subjects(run)));
@@ -112,7 +123,10 @@ public final class Judgement {
         return Objects.requireNonNull(Promises.verdicts(List.of(promise), run).get(promise));
     }
 
-    /** Adds the verdict on a rule of consensus that a command or test asks for, if the scenario did not. */
+    /**
+     * Adds the verdict on a rule of consensus that a command or test asks for, if the scenario did
+     * not.
+     */
     public static Judged asking(Subject promise, Judged judged) {
         List<Checker> missing = Checkers.OF_CONSENSUS.stream()
                 .filter(rule -> rule.promise().equals(promise)
@@ -257,7 +271,9 @@ public final class Judgement {
                 simulated.variant(), run, measured.dossier(), findings, numbers, expectations);
     }
 
-    /** Adds why the whole run, of which {@code judged} may keep an excerpt, does not settle a bound. */
+    /**
+     * Adds why the whole run, of which {@code judged} may keep an excerpt, does not settle a bound.
+     */
     private static Met qualified(Met met, Judged judged, Dossier whole, List<FaultReport> faults) {
         Expectation expectation = met.expectation();
         if (!expectation.demand().aboutNumber()) {
@@ -271,7 +287,10 @@ public final class Judgement {
                 Unmeasured.of(expectation, result, whole, faults));
     }
 
-    /** Merges the verdicts on a whole run with those on its kept excerpt. A violation beyond the excerpt keeps its reason, but no evidence. */
+    /**
+     * Merges the verdicts on a whole run with those on its kept excerpt. A violation beyond the
+     * excerpt keeps its reason, but no evidence.
+     */
     private static Map<Promise, Verdict> withKeptEvidence(
             Map<Promise, Verdict> all, Map<Promise, Verdict> kept) {
         Map<Promise, Verdict> shown = new TreeMap<>(kept);
@@ -343,7 +362,10 @@ public final class Judgement {
         return new Met(expectation, status == demanded, Findings.word(status));
     }
 
-    /** A measure's value as text. An infinite latency comes with what became of the requests without a result. */
+    /**
+     * A measure's value as text. An infinite latency comes with what became of the requests without
+     * a result.
+     */
     private static String number(Judged judged, Subject measure) {
         double number = judged.measure(measure);
         return ShownLatency.of(measure, judged.dossier())

@@ -71,7 +71,10 @@ public record ModelJudgement(History history, @Nullable Long budget) {
         return verdicts(_ -> true);
     }
 
-    /** The verdicts on a history that lacks real time or processes. Without real time, the models that need it are missing. */
+    /**
+     * The verdicts on a history that lacks real time or processes. Without real time, the models
+     * that need it are missing.
+     */
     private Map<Promise, Verdict> withPartOfOrder(KnownOrder order) {
         boolean tooMany =
                 !order.processes() && history.operations().size() > MOST_WITHOUT_PROCESSES;

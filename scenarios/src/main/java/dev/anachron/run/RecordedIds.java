@@ -15,7 +15,10 @@ import dev.anachron.subject.Subject;
 
 import java.util.List;
 
-/** Checks that a recorded history gives no id twice. The file's reader has turned each id into an object that only one client may create. */
+/**
+ * Checks that a recorded history gives no id twice. The file's reader has turned each id into an
+ * object that only one client may create.
+ */
 final class RecordedIds {
     private static final UniqueIds CHECKER = new UniqueIds();
 
@@ -24,8 +27,9 @@ final class RecordedIds {
     static Finding unique(ReadHistory read) {
         History history = read.history();
         Verdict verdict = read.type() == ObjectType.UNIQUE_IDS
-                ? CHECKER.check(Dossier.of(
-                        new History(history.operations().stream().map(RecordedIds::generated).toList())))
+                ? CHECKER.check(Dossier.of(new History(history.operations().stream()
+                        .map(RecordedIds::generated)
+                        .toList())))
                 : Verdict.unknown("This is a promise about generated ids; here is none.");
         return new Finding(CHECKER.promise(), CHECKER.definition(), verdict);
     }
@@ -40,7 +44,10 @@ final class RecordedIds {
                         : new Value.Text(id));
     }
 
-    /** Marks as tested each kept model that a repeated id would have broken. The model's own checker only tries other answers to reads. */
+    /**
+     * Marks as tested each kept model that a repeated id would have broken. The model's own checker
+     * only tries other answers to reads.
+     */
     static List<Finding> withTests(List<Finding> findings, History history) {
         List<Operation> two = twoIds(history);
         if (two.size() < 2) {
@@ -64,8 +71,11 @@ final class RecordedIds {
 
     /** Two ids of one client if there are such, since their repetition breaks the most. */
     private static List<Operation> twoIds(History history) {
-        List<Operation> given = history.operations().stream().filter(Operation::ok).toList();
-        return history.with(given).byClient().values().stream().filter(own -> own.size() > 1).findFirst()
+        List<Operation> given =
+                history.operations().stream().filter(Operation::ok).toList();
+        return history.with(given).byClient().values().stream()
+                .filter(own -> own.size() > 1)
+                .findFirst()
                 .orElse(given)
                 .stream()
                 .limit(2)

@@ -24,7 +24,10 @@ import java.util.TreeMap;
 public final class ResultWriter {
     private ResultWriter() {}
 
-    /** Writes a result folder whose page cannot run scenarios. The page has the states of nodes only if the report was {@link Runs#shown}. */
+    /**
+     * Writes a result folder whose page cannot run scenarios. The page has the states of nodes only
+     * if the report was {@link Runs#shown}.
+     */
     public static void write(Report report, Loaded loaded, Path folder, Rendering rendering)
             throws CannotWriteException {
         try (ResultDraft draft = ResultFolder.draft(folder, report.scenario().name())) {
@@ -45,7 +48,10 @@ public final class ResultWriter {
         draft.finish(() -> ResultFiles.ofPage(report, request, rendering));
     }
 
-    /** Begins with traces and histories, which another processor can write while the runs are judged. */
+    /**
+     * Begins with traces and histories, which another processor can write while the runs are
+     * judged.
+     */
     public static void start(List<Simulated> runs, ResultDraft draft) {
         runs.forEach(simulated -> draft.start(
                 ResultFiles.ofRun(simulated.run(), simulated.variant().name(), runs.size() > 1)));

@@ -44,7 +44,10 @@ public final class Runs {
             return new Prepared(simulation -> simulation.into(stores.store()));
         }
 
-        /** Keeps the events, and for a page of this many variants also the states of nodes, unless the page cannot show the whole run. */
+        /**
+         * Keeps the events, and for a page of this many variants also the states of nodes, unless
+         * the page cannot show the whole run.
+         */
         static Simulator watching(TraceStores stores, int variants) {
             return new Prepared(simulation ->
                     simulation.into(stores.store()).watchedUpTo(PageView.eventsOfEach(variants)));
@@ -56,7 +59,10 @@ public final class Runs {
         }
     }
 
-    /** Records the nodes' states during short runs, so that these need no repetition. After one long run, it stops recording. */
+    /**
+     * Records the nodes' states during short runs, so that these need no repetition. After one long
+     * run, it stops recording.
+     */
     private static final class WatchingShort implements Simulator {
         private static final long EVENTS_AT_MOST = 20_000;
 
@@ -137,7 +143,10 @@ public final class Runs {
         }
     }
 
-    /** The report with the states of nodes, which its page shows. This repeats the runs that were not watched. */
+    /**
+     * The report with the states of nodes, which its page shows. This repeats the runs that were
+     * not watched.
+     */
     public static Report shown(Report report) {
         return new Report(
                 report.scenario(),
@@ -178,8 +187,8 @@ public final class Runs {
     }
 
     /**
-     * Adds the states of nodes at the moments that the report shows. This repeats the runs that were
-     * not watched.
+     * Adds the states of nodes at the moments that the report shows. This repeats the runs that
+     * were not watched.
      */
     public static List<Judged> watched(List<Judged> variants) {
         return watched(variants, List.of());

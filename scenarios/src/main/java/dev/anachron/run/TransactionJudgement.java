@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a history of transactions against isolation levels, or a bank's balances, and picks the findings that decide the exit code. */
+/**
+ * Checks a history of transactions against isolation levels, or a bank's balances, and picks the
+ * findings that decide the exit code.
+ */
 public final class TransactionJudgement {
     /**
      * The level that decides the exit code by default. For single operations it is equivalent to
@@ -49,7 +52,9 @@ public final class TransactionJudgement {
 
     /** The levels and promises that can be judged for a workload. */
     public static List<Promise> levels(Workload workload) {
-        return levels().stream().filter(level -> workload == Workload.BANK || Isolation.MAP.has(level)).toList();
+        return levels().stream()
+                .filter(level -> workload == Workload.BANK || Isolation.MAP.has(level))
+                .toList();
     }
 
     /** The level for a name in an option, of which it may have several; null if it is unknown. */
@@ -82,7 +87,10 @@ public final class TransactionJudgement {
                 .toList();
     }
 
-    /** Judges a history from a file. Without processes, a level about sessions only holds if real time shows it. */
+    /**
+     * Judges a history from a file. Without processes, a level about sessions only holds if real
+     * time shows it.
+     */
     public static List<Finding> of(
             ReadTransactions read, List<Promise> levels, @Nullable Long budget) {
         if (read.workload() == Workload.BANK) {
@@ -130,7 +138,9 @@ public final class TransactionJudgement {
                 findings.add(new Finding(level, definition(level), verdictFromTotal(level, total)));
             }
         }
-        return findings.stream().filter(finding -> levels.isEmpty() || levels.contains(finding.subject())).toList();
+        return findings.stream()
+                .filter(finding -> levels.isEmpty() || levels.contains(finding.subject()))
+                .toList();
     }
 
     private static Verdict verdictFromTotal(Promise level, Verdict total) {
@@ -147,8 +157,8 @@ public final class TransactionJudgement {
     }
 
     /**
-     * The findings of the requested levels. If none was requested, that of {@link #USUAL}, or those of all promises for a
-     * bank.
+     * The findings of the requested levels. If none was requested, that of {@link #USUAL}, or those
+     * of all promises for a bank.
      */
     public static List<Finding> deciding(
             KnownOrder order, List<Finding> findings, List<Promise> asked) {

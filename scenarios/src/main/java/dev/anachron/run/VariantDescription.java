@@ -9,7 +9,10 @@ import dev.anachron.scenario.Scenario.Variant;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Describes each variant for the legend of a run or sweep: by the settings and faults that set it apart, or else by its changes. */
+/**
+ * Describes each variant for the legend of a run or sweep: by the settings and faults that set it
+ * apart, or else by its changes.
+ */
 public final class VariantDescription {
     private VariantDescription() {}
 
@@ -46,7 +49,10 @@ public final class VariantDescription {
                 FaultLine.inLegend(variant, all));
     }
 
-    /** The settings that set a variant apart; only the grown timeouts if its list of changes to the first variant names the rest. */
+    /**
+     * The settings that set a variant apart; only the grown timeouts if its list of changes to the
+     * first variant names the rest.
+     */
     public static String besidesChanges(Variant variant, List<Variant> all) {
         boolean said = !variant.changes().isEmpty() && all.getFirst().changes().isEmpty();
         SetUpLine line = SetUpLine.inLegend(variant, all);

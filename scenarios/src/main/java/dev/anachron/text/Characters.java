@@ -58,7 +58,10 @@ public final class Characters {
         return take(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
-    /** Removes and returns at most this many characters. Only the first two must not be NUL, since a history's values may contain it. */
+    /**
+     * Removes and returns at most this many characters. Only the first two must not be NUL, since a
+     * history's values may contain it.
+     */
     public String beginning(int most) throws IOException, MalformedException {
         return take(most, 2);
     }

@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /**
  * Recognises characters that look like ASCII characters, or are invisible. Word processors, web
- * pages and keyboards insert them. Such characters are correct in texts for readers, but not in numbers and
- * names.
+ * pages and keyboards insert them. Such characters are correct in texts for readers, but not in
+ * numbers and names.
  */
 public final class Lookalikes {
     /** Represents an invisible character. */

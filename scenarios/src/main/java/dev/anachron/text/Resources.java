@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Reads resources: a single shipped file as text, or all files below a folder as a map from relative path to bytes. */
+/**
+ * Reads resources: a single shipped file as text, or all files below a folder as a map from
+ * relative path to bytes.
+ */
 public final class Resources {
     private Resources() {}
 

@@ -24,7 +24,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares each claim of a story with the trace and the history, and knows nothing of how stories are found. */
+/**
+ * Compares each claim of a story with the trace and the history, and knows nothing of how stories
+ * are found.
+ */
 final class Auditor {
     final Dossier run;
     final Trace trace;

@@ -14,7 +14,10 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Service;
 
-/** A user's protocol that notes nothing. Each node counts ids by itself, a write throws, and a deletion starts a storm. */
+/**
+ * A user's protocol that notes nothing. Each node counts ids by itself, a write throws, and a
+ * deletion starts a storm.
+ */
 final class Careless implements Protocol {
     private record Ping() implements Message {
         @Override

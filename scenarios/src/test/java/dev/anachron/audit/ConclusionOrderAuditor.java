@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A conclusion comes at or after every event that it names, and an earlier step tells of that event. The events are found
- * by reflection, so that a new kind of conclusion is checked, too.
+ * A conclusion comes at or after every event that it names, and an earlier step tells of that
+ * event. The events are found by reflection, so that a new kind of conclusion is checked, too.
  */
 final class ConclusionOrderAuditor {
     private ConclusionOrderAuditor() {}
@@ -58,7 +58,10 @@ final class ConclusionOrderAuditor {
         return faults;
     }
 
-    /** The value of a read is known only at its end, while a write may take effect before it is acknowledged. */
+    /**
+     * The value of a read is known only at its end, while a write may take effect before it is
+     * acknowledged.
+     */
     private static long earliestNanos(Operation operation) {
         return operation.ok() && operation.isRead()
                 ? operation.returnedNanos()

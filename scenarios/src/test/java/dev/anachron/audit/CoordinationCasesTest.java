@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Stories of locks, sessions, watches, logical clocks, generals and users' protocols, and proofs of {@code check}. */
+/**
+ * Stories of locks, sessions, watches, logical clocks, generals and users' protocols, and proofs of
+ * {@code check}.
+ */
 @Tag("long")
 class CoordinationCasesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/coordination");

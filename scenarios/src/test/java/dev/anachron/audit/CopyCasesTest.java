@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The stories of wrong reads, lost writes, duplicates and divergence are true, name the mechanism, and can be drawn. */
+/**
+ * The stories of wrong reads, lost writes, duplicates and divergence are true, name the mechanism,
+ * and can be drawn.
+ */
 @Tag("long")
 class CopyCasesTest {
 

@@ -40,8 +40,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * No sentence without a check. For each component of each kind of claim, some small run must have a claim that the auditor
- * accepts, and rejects with another value of that component. So a new kind needs a check, and a scenario in {@link #SAMPLES}.
+ * No sentence without a check. For each component of each kind of claim, some small run must have a
+ * claim that the auditor accepts, and rejects with another value of that component. So a new kind
+ * needs a check, and a scenario in {@link #SAMPLES}.
  */
 @Tag("long")
 class EveryClaimIsCheckedTest {

@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Compares the steps of transactions with the journal, and the journal with the events of the trace. */
+/**
+ * Compares the steps of transactions with the journal, and the journal with the events of the
+ * trace.
+ */
 record JournalAuditor(Dossier run) {
     boolean isTrue(TransactionStepClaim took) {
         JournalEntry entry = took.entry();

@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the words of a first picture on a copy that comes after a read with the trace. Values must be unique. */
+/**
+ * Compares the words of a first picture on a copy that comes after a read with the trace. Values
+ * must be unique.
+ */
 public record LateCopyAuditor(Judged judged, Audits audits) {
     private static final Pattern LATER = Pattern.compile("(\\w+) comes (\\d+) ms later");
     private static final Pattern GETS = Pattern.compile(

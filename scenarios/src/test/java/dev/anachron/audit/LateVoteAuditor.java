@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Compares "a vote needed 428 ms" in an answer with the requests of the candidate and their replies. */
+/**
+ * Compares "a vote needed 428 ms" in an answer with the requests of the candidate and their
+ * replies.
+ */
 record LateVoteAuditor(Judged judged, Audits audits) {
     private static final Pattern LATE = Pattern.compile(
             "(\\w+) timed out after ([\\d.]+ m?s), but (a vote|even a refusal) needed (\\d+) ms on the network between (\\w+) and (\\w+)");

@@ -23,7 +23,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the nodes had at some point of a trace, written down in the plainest way: all of it, event after event. */
+/**
+ * What the nodes had at some point of a trace, written down in the plainest way: all of it, event
+ * after event.
+ */
 final class Ledger {
     /** One node. */
     static final class Book {

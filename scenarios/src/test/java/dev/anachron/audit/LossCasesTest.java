@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Small scenarios on lost items, lost updates and refusals, with counts and words that a reader can check by hand. */
+/**
+ * Small scenarios on lost items, lost updates and refusals, with counts and words that a reader can
+ * check by hand.
+ */
 @Tag("long")
 class LossCasesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/counts");

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Outages, slow operations and elections: the cause in the answer, and what the story must and must not say. */
+/**
+ * Outages, slow operations and elections: the cause in the answer, and what the story must and must
+ * not say.
+ */
 @Tag("long")
 class OutageCasesTest {
 

@@ -27,7 +27,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares claims about stretches of time with the messages and roles in the trace. It reads no event's cause or disturbance. */
+/**
+ * Compares claims about stretches of time with the messages and roles in the trace. It reads no
+ * event's cause or disturbance.
+ */
 final class PathAuditor {
 
     private final Trace trace;

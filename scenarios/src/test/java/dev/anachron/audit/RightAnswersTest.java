@@ -38,8 +38,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs that a reader can check by hand, with the answers that are right. Some are scenarios of the catalogue, the
- * others are in {@code src/test/resources/dev/anachron/audit}.
+ * Runs that a reader can check by hand, with the answers that are right. Some are scenarios of the
+ * catalogue, the others are in {@code src/test/resources/dev/anachron/audit}.
  */
 @Tag("long")
 class RightAnswersTest {
@@ -135,7 +135,10 @@ class RightAnswersTest {
                 .startsWith(cause);
     }
 
-    /** Before clients have asked for anything no promise can break, and that is no proof that it holds. */
+    /**
+     * Before clients have asked for anything no promise can break, and that is no proof that it
+     * holds.
+     */
     @ParameterizedTest
     @CsvSource("two-proposers, propose-own-value")
     void nothingIsProvedOfThoseWhoDoNothing(String scenario, String variant) {

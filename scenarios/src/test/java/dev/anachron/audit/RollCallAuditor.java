@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Each message of a roll call belongs to its wait and ended as told, and "because" names enough obstacles. */
+/**
+ * Each message of a roll call belongs to its wait and ended as told, and "because" names enough
+ * obstacles.
+ */
 record RollCallAuditor(Auditor auditor, RollCall call) {
     boolean isTrue() {
         if (call.atNanos() >= call.untilNanos()
@@ -34,7 +37,10 @@ record RollCallAuditor(Auditor auditor, RollCall call) {
                                 && (!call.tooFew() || suffice(one)));
     }
 
-    /** Any message of a leader carries its log on; other nodes must have sent theirs when they began to wait. */
+    /**
+     * Any message of a leader carries its log on; other nodes must have sent theirs when they began
+     * to wait.
+     */
     private boolean isLinked(Reason wait) {
         Fact.Role role = role();
         boolean forAnotherWait = !call.tooFew()
@@ -52,7 +58,10 @@ record RollCallAuditor(Auditor auditor, RollCall call) {
         return Ledger.after(auditor.trace, call.atNanos()).of(call.caller()).role;
     }
 
-    /** A coordinator without a role needs answers from the replicas that it asked, and any other node from the whole cluster. */
+    /**
+     * A coordinator without a role needs answers from the replicas that it asked, and any other
+     * node from the whole cluster.
+     */
     private boolean suffice(Reason wait) {
         long others = role() == null
                 ? call.peers().size()

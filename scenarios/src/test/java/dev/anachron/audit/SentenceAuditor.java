@@ -22,7 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the words of verdicts, reasons and remarks with the trace. Unlike claims, they have no typed form. */
+/**
+ * Compares the words of verdicts, reasons and remarks with the trace. Unlike claims, they have no
+ * typed form.
+ */
 record SentenceAuditor(Judged judged, Audits audits) {
     private static final Pattern TIMESTAMP = Pattern.compile("timestamp (\\d+\\.(\\d+)) s");
     private static final Pattern RAW_TIMESTAMP = Pattern.compile("\\d{5}@\\d");
@@ -96,7 +99,10 @@ record SentenceAuditor(Judged judged, Audits audits) {
         }
     }
 
-    /** A time without any running node is an outage, so the pause that completes it touched something. */
+    /**
+     * A time without any running node is an outage, so the pause that completes it touched
+     * something.
+     */
     private void idleFaults() {
         List<NodeId> nodes = judged.variant().setup().cluster().nodes();
         Set<NodeId> paused = new TreeSet<>();

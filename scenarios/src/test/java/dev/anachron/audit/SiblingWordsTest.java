@@ -43,7 +43,10 @@ class SiblingWordsTest {
     @TempDir
     private Path out;
 
-    /** The spelling for people must not reach the hash, not even through a lie that depends on a message's text. */
+    /**
+     * The spelling for people must not reach the hash, not even through a lie that depends on a
+     * message's text.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
             fast-clock    ; 2 | 1               ; 2 + 1 ; 31fa3880e9a89d1ab8f4f46e7747d2c1001b65921953b6d5e2df4a7e2fb56b7b

@@ -12,7 +12,10 @@ import dev.anachron.trace.TraceEvent;
 
 import java.util.List;
 
-/** Compares claims with the values that the nodes themselves held, which no story can see: the run is repeated to read them. */
+/**
+ * Compares claims with the values that the nodes themselves held, which no story can see: the run
+ * is repeated to read them.
+ */
 record StateAuditor(Judged judged, Audits audits) {
 
     void audit() {
@@ -38,7 +41,10 @@ record StateAuditor(Judged judged, Audits audits) {
         }
     }
 
-    /** The node had the item once, lacked it when the copy came, and had it when it had handled the copy. */
+    /**
+     * The node had the item once, lacked it when the copy came, and had it when it had handled the
+     * copy.
+     */
     private boolean hadItAgain(Merged merged, List<LocalValue> all) {
         List<LocalValue> own = all.stream()
                 .filter(one -> one.node().equals(merged.message().to())

@@ -138,7 +138,10 @@ final class StepAuditor {
         return new LockAuditor(auditor).isTrue(step);
     }
 
-    /** Two messages of different senders waited when their receiver woke, and it handled them in this order. */
+    /**
+     * Two messages of different senders waited when their receiver woke, and it handled them in
+     * this order.
+     */
     private boolean cameFirst(Delivered first, Delivered next) {
         return trace.of(Delivered.class)
                         .filter(one -> one.equals(first) || one.equals(next))
@@ -160,7 +163,10 @@ final class StepAuditor {
                 : 0;
     }
 
-    /** A fault struck at that moment, the node still had the role, and no node of its shard had led a later epoch. */
+    /**
+     * A fault struck at that moment, the node still had the role, and no node of its shard had led
+     * a later epoch.
+     */
     private boolean hadLed(EventClaim.Led led) {
         NodeId node = led.role().node();
         Fact.Role role = (Fact.Role) led.role().fact();
@@ -181,7 +187,10 @@ final class StepAuditor {
                                         shard.nodes().containsAll(List.of(node, one.node()))));
     }
 
-    /** The node still led, and had handled nothing that the later leader had sent as such, or that named its epoch. */
+    /**
+     * The node still led, and had handled nothing that the later leader had sent as such, or that
+     * named its epoch.
+     */
     private boolean wasUnaware(EventClaim.Unaware unaware) {
         Noted election = unaware.later();
         Fact.Role later = (Fact.Role) election.fact();

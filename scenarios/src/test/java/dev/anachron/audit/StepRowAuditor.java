@@ -24,7 +24,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
-/** Reads the table of steps as a reader does, and compares each row with the trace at the time that the row gives. */
+/**
+ * Reads the table of steps as a reader does, and compares each row with the trace at the time that
+ * the row gives.
+ */
 record StepRowAuditor(Judged judged, Audits audits) {
     private static final Pattern TIME = Pattern.compile("(\\d+)\\.(\\d{3}) s");
     private static final Pattern REASON = Pattern.compile("(\\w+) (refused \\(|waited for )");
@@ -140,7 +143,10 @@ record StepRowAuditor(Judged judged, Audits audits) {
         }
     }
 
-    /** Whether the node led at the row's time and when it next replied to the step, but named no leader. */
+    /**
+     * Whether the node led at the row's time and when it next replied to the step, but named no
+     * leader.
+     */
     private boolean leadsButKnowsNoLeader(NodeId node, Operation step, Row row) {
         return trace().of(Sent.class)
                 .filter(sent -> sent.from().equals(node)

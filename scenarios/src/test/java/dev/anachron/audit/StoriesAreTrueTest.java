@@ -48,8 +48,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What a story says is so, and so is what follows it about other runs. {@code -Danachron.stories=2000}
- * audits that many generated runs with a story, and every scenario of the catalogue.
+ * What a story says is so, and so is what follows it about other runs.
+ * {@code -Danachron.stories=2000} audits that many generated runs with a story, and every scenario
+ * of the catalogue.
  */
 @Tag("long")
 class StoriesAreTrueTest {
@@ -61,7 +62,10 @@ class StoriesAreTrueTest {
     private static final int EXAMPLES = 40;
     private static final long FILMED_EVENTS = 20_000;
 
-    /** The steps of a checker's search. With the usual budget one hard history takes as long as thousands of others. */
+    /**
+     * The steps of a checker's search. With the usual budget one hard history takes as long as
+     * thousands of others.
+     */
     private static final long BUDGET = 10_000;
 
     /** These are quick, and between them have all kinds of stories. */
@@ -166,7 +170,10 @@ class StoriesAreTrueTest {
                         + " which it had read 38 ms earlier.");
     }
 
-    /** Few generated runs share a lock, so these do, with the late write before or after that of the next holder. */
+    /**
+     * Few generated runs share a lock, so these do, with the late write before or after that of the
+     * next holder.
+     */
     @Test
     void ofSharedLocks() throws InvalidScenarioException {
         for (int pause = 700; pause <= 1300; pause += 50) {
@@ -375,7 +382,10 @@ class StoriesAreTrueTest {
                 .contains(said.split(" & "));
     }
 
-    /** The backup gets the entry with another item. That is not the entry of which the client was told. */
+    /**
+     * The backup gets the entry with another item. That is not the entry of which the client was
+     * told.
+     */
     @Test
     void ofAnEntryThatWasAlteredOnItsWay() throws InvalidScenarioException {
         Source source = new Source("altered.yaml", """
@@ -396,7 +406,10 @@ class StoriesAreTrueTest {
         assertThat(kinds).containsKey("Gone");
     }
 
-    /** The only node loses power while its late answer is on its way, so the outage goes on across that answer. */
+    /**
+     * The only node loses power while its late answer is on its way, so the outage goes on across
+     * that answer.
+     */
     @Test
     void ofAnAnswerWithinAnOutage() throws InvalidScenarioException {
         Source source = new Source("answered.yaml", """
@@ -470,7 +483,9 @@ class StoriesAreTrueTest {
         assertThat(sentences.met()).containsKey("row, repeated answer");
     }
 
-    /** Generated runs rarely have TCP, whose messages wait for a lost one and can be lost with it. */
+    /**
+     * Generated runs rarely have TCP, whose messages wait for a lost one and can be lost with it.
+     */
     @Test
     void ofRetransmissions() throws InvalidScenarioException {
         Source source = new Source("tcp.yaml", """

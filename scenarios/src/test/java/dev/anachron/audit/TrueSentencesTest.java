@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A sentence tells what happened, and its step in the player is the moment at which it had happened. */
+/**
+ * A sentence tells what happened, and its step in the player is the moment at which it had
+ * happened.
+ */
 @Tag("long")
 class TrueSentencesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/sentences");

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Small scenarios and histories in which a feature meets a fault, with the answers that a reader can check by hand. */
+/**
+ * Small scenarios and histories in which a feature meets a fault, with the answers that a reader
+ * can check by hand.
+ */
 @Tag("long")
 class VerdictCasesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/cases");

@@ -136,7 +136,10 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
                 .orElse(noted.atNanos());
     }
 
-    /** The clock showed the number between the node's last input and the reading, up to its stated uncertainty. */
+    /**
+     * The clock showed the number between the node's last input and the reading, up to its stated
+     * uncertainty.
+     */
     private boolean isReading(Stamp stamp) {
         long inputNanos = trace.of(Delivered.class)
                 .filter(got ->
@@ -207,7 +210,10 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
                 && !hasSeen(survived, removal.version());
     }
 
-    /** A node that merges has seen what it has stored. With siblings, a change has seen its sources and what its request names. */
+    /**
+     * A node that merges has seen what it has stored. With siblings, a change has seen its sources
+     * and what its request names.
+     */
     private boolean hasSeen(Noted change, Version other) {
         Fact.Written written = (Fact.Written) change.fact();
         if (written.madeOf() == null) {

@@ -54,7 +54,10 @@ record VoteAuditor(ConsensusAuditor trace) {
                                 && !ConsensusAuditor.has(trace.book(noted, noted.node()), lacked)));
     }
 
-    /** The voter's next message to the candidate, or a repetition of it, was handled before the election. */
+    /**
+     * The voter's next message to the candidate, or a repetition of it, was handled before the
+     * election.
+     */
     private boolean arrived(Noted vote, Noted election) {
         List<Sent> replies = trace.before(election, Sent.class)
                 .filter(sent -> sent.from().equals(vote.node())

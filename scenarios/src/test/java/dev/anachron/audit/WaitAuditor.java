@@ -102,7 +102,10 @@ record WaitAuditor(Dossier run, Audits audits) {
                 .toList();
     }
 
-    /** For how long the receiver wrote to its disk while the message waited. A flush may save several records. */
+    /**
+     * For how long the receiver wrote to its disk while the message waited. A flush may save
+     * several records.
+     */
     private long flushingNanos(Delivered got) {
         Map<Long, Long> byEnd = new TreeMap<>();
         run.trace()

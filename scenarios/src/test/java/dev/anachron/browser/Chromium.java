@@ -56,8 +56,8 @@ final class Chromium implements AutoCloseable {
     }
 
     /**
-     * What has to be there for these tests and is not; empty when all is there. A build that names its browser wants these
-     * tests, so it fails instead of skipping them.
+     * What has to be there for these tests and is not; empty when all is there. A build that names
+     * its browser wants these tests, so it fails instead of skipping them.
      */
     static String missing() {
         String missing = lacking();

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Measures the player's cluster: no labels overlap, and no mark of a cut lies on a healthy link. {@code
- * -Danachron.clusters=all} takes the whole catalogue.
+ * Measures the player's cluster: no labels overlap, and no mark of a cut lies on a healthy link.
+ * {@code -Danachron.clusters=all} takes the whole catalogue.
  */
 @ExtendWith(Screens.class)
 @Tag("long")

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The simulator, compiled to JavaScript, answers as Java does. Small runs of several protocols; {@code EngineTest}
- * compares the whole catalogue for WebAssembly.
+ * The simulator, compiled to JavaScript, answers as Java does. Small runs of several protocols;
+ * {@code EngineTest} compares the whole catalogue for WebAssembly.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("package")

@@ -354,7 +354,10 @@ class CourseTest {
         return TreeWriter.write(tree);
     }
 
-    /** The index of a site with these lessons. The command would leave out exercises in a build without the engine. */
+    /**
+     * The index of a site with these lessons. The command would leave out exercises in a build
+     * without the engine.
+     */
     static Path course(Syllabus syllabus, Path folder) throws Exception {
         List<String> names = syllabus.lessons().stream().map(Lesson::scenario).toList();
         Path out = folder.resolve("site");

@@ -97,7 +97,10 @@ class CourseZipTest {
         }
     }
 
-    /** WebKit's window cannot be as small as a phone, so a frame stands for it. Screenshots go to {@code target}. */
+    /**
+     * WebKit's window cannot be as small as a phone, so a frame stands for it. Screenshots go to
+     * {@code target}.
+     */
     @Test
     void theSmallZipWorksOnAPhoneInWebKit() throws Exception {
         Path zip = Path.of(System.getProperty("anachron.lessons"));

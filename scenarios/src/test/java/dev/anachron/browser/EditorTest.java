@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Editor, knobs, Save and "How often?" all act on the scenario and the variant that the page shows. */
+/**
+ * Editor, knobs, Save and "How often?" all act on the scenario and the variant that the page shows.
+ */
 @ExtendWith(Screens.class)
 @Tag("long")
 class EditorTest {

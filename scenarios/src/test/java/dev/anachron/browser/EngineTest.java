@@ -30,8 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The simulator that was compiled for browsers makes the same runs and pages as this Java, for every scenario of the
- * catalogue. {@code -Danachron.only=chaos,pbs} chooses some, and {@code -Danachron.engine=FILE} another engine.
+ * The simulator that was compiled for browsers makes the same runs and pages as this Java, for
+ * every scenario of the catalogue. {@code -Danachron.only=chaos,pbs} chooses some, and
+ * {@code -Danachron.engine=FILE} another engine.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("package")

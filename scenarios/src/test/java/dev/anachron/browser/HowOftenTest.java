@@ -18,7 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** "How often?" and the results at the knobs are about the variant and the failure that the page shows. */
+/**
+ * "How often?" and the results at the knobs are about the variant and the failure that the page
+ * shows.
+ */
 @ExtendWith(Screens.class)
 @Tag("long")
 class HowOftenTest {

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The page keeps the reader's text and actions. {@link ThreeBrowsersIT} takes the main routes in other browsers. */
+/**
+ * The page keeps the reader's text and actions. {@link ThreeBrowsersIT} takes the main routes in
+ * other browsers.
+ */
 @ExtendWith(Screens.class)
 @Tag("long")
 class KeptWorkTest {
@@ -77,7 +80,10 @@ class KeptWorkTest {
         }
     }
 
-    /** The page writes its address after a rest, which may end when the browser has begun to reload the earlier one. */
+    /**
+     * The page writes its address after a rest, which may end when the browser has begun to reload
+     * the earlier one.
+     */
     @Test
     void undoSurvivesAnAddressThatIsWrittenDuringAReload(Screen screen) {
         try (Opened opened = editing(screen)) {

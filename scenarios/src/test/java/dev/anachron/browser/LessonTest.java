@@ -38,7 +38,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Sample.OneTestIn(2)
 class LessonTest {
 
-    /** The answer of a read is not on its way yet, and whoever leads from the beginning is no question. */
+    /**
+     * The answer of a read is not on its way yet, and whoever leads from the beginning is no
+     * question.
+     */
     @ParameterizedTest
     @CsvSource({"gc-pause-lock, register", "sharded-session, one-marker", "shopping-cart, dotted"})
     void everyQuestionIsOpenWhenItIsAsked(String scenario, String variant, Screen screen) {

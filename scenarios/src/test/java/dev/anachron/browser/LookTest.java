@@ -19,7 +19,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** For everybody: on a projector, on a phone, on paper, in the dark, by keyboard, without scripts. */
+/**
+ * For everybody: on a projector, on a phone, on paper, in the dark, by keyboard, without scripts.
+ */
 @ExtendWith(Screens.class)
 @Tag("long")
 @Sample.OneTestIn(3)

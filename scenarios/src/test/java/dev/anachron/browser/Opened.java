@@ -181,7 +181,10 @@ final class Opened implements AutoCloseable {
         assertThat(troubles).as("errors, dialogs and requests").isEmpty();
     }
 
-    /** What is under way may still go wrong. A page without scripts has nothing under way, and would never settle. */
+    /**
+     * What is under way may still go wrong. A page without scripts has nothing under way, and would
+     * never settle.
+     */
     private void settleIfPossible() {
         if (!page.isClosed() && Boolean.TRUE.equals(page.evaluate("!!window.Anachron"))) {
             page.evaluate("Anachron.experiment && Anachron.experiment.cancel.abort()");

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a browser keeps of a student's way through a course, and how its pages lead to each other. */
+/**
+ * What a browser keeps of a student's way through a course, and how its pages lead to each other.
+ */
 @ExtendWith(Screens.class)
 @Tag("long")
 @Sample.OneTestIn(2)

@@ -32,7 +32,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Random sequences of the actions that a page offers: on idle clusters of all protocols, and on runs with workloads and faults. */
+/**
+ * Random sequences of the actions that a page offers: on idle clusters of all protocols, and on
+ * runs with workloads and faults.
+ */
 @Tag("long")
 class RandomActionsTest {
     private static final JsonMapper MAPPER = new JsonMapper();

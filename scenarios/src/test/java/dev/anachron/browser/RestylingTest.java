@@ -11,7 +11,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One selector such as {@code :has(…) > *} makes Chromium restyle the whole page in every frame of the player. */
+/**
+ * One selector such as {@code :has(…) > *} makes Chromium restyle the whole page in every frame of
+ * the player.
+ */
 @ExtendWith(Screens.class)
 @Tag("long")
 class RestylingTest {

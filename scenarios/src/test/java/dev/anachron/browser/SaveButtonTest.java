@@ -29,10 +29,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SaveButtonTest {
     private static final String PAIR = "src/test/resources/dev/anachron/shown/reveal-pair.yaml";
     private static final String FIRST = ".answer .glance:visible";
-    /** Pictures are compared by the mean colours of this many cells per side, since letters are smoothed differently. */
+    /**
+     * Pictures are compared by the mean colours of this many cells per side, since letters are
+     * smoothed differently.
+     */
     private static final int CELLS = 16;
 
-    /** The pictures without exactly one button, and the buttons that cover something or leave the window. */
+    /**
+     * The pictures without exactly one button, and the buttons that cover something or leave the
+     * window.
+     */
     private static final String MISPLACED = """
             () => {
               const pictures = [...document.querySelectorAll('svg[role=img]:not(.share, .remedies *, .view *)')];

@@ -7,7 +7,10 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Answers the calls of a page from Java, so that its scripts are tested without a compiled simulator. */
+/**
+ * Answers the calls of a page from Java, so that its scripts are tested without a compiled
+ * simulator.
+ */
 final class Simulator {
     private static final JsonMapper MAPPER = new JsonMapper();
 

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The page's slides are folded away on a screen and large on paper, and its links keep the focus. */
+/**
+ * The page's slides are folded away on a screen and large on paper, and its links keep the focus.
+ */
 @ExtendWith(Screens.class)
 @Tag("long")
 class SlidesInPageTest {

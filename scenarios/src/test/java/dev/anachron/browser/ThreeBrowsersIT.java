@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The pages of the built jar run its engines in Chromium, Firefox and WebKit. Screenshots go to {@code target}. */
+/**
+ * The pages of the built jar run its engines in Chromium, Firefox and WebKit. Screenshots go to
+ * {@code target}.
+ */
 @Tag("package")
 class ThreeBrowsersIT {
     private static final String SETTLED =

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An installed browser, driven by W3C WebDriver. Playwright drives only its own builds of Firefox and WebKit. */
+/**
+ * An installed browser, driven by W3C WebDriver. Playwright drives only its own builds of Firefox
+ * and WebKit.
+ */
 final class WebDriver implements AutoCloseable {
     enum Browser {
         CHROMIUM,

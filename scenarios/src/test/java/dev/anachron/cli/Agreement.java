@@ -16,7 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whether a page says the same everywhere: in its answer, its marks, its stories and its tables. */
+/**
+ * Whether a page says the same everywhere: in its answer, its marks, its stories and its tables.
+ */
 final class Agreement {
     private static final Pattern NAMED = Pattern.compile("‘([^’]+)’");
     private static final Pattern COUNT = Pattern.compile("^(\\d+)\\b");

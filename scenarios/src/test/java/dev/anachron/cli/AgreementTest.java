@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No page contradicts itself, and all texts in its pictures can be read. {@link EveryScenarioTest} has the pages of the whole catalogue and looks at them, too; here
+ * No page contradicts itself, and all texts in its pictures can be read. {@link EveryScenarioTest}
+ * has the pages of the whole catalogue and looks at them, too; here
  * {@code -Danachron.only=chaos,pbs} chooses some.
  */
 @Tag("long")
@@ -41,7 +42,10 @@ class AgreementTest {
         assertThat(problems(scenarios, folder)).isEmpty();
     }
 
-    /** A mark that says something else than the tables is noticed, in each place that it contradicts. */
+    /**
+     * A mark that says something else than the tables is noticed, in each place that it
+     * contradicts.
+     */
     @Test
     void aContradictionIsNoticed() throws Exception {
         WholeCatalogue.run("two-primaries", folder);

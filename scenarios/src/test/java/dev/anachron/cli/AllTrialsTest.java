@@ -31,7 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A run with a probe reports on all its trials, although its duration has room only for a few fresh ones. */
+/**
+ * A run with a probe reports on all its trials, although its duration has room only for a few fresh
+ * ones.
+ */
 @Tag("long")
 class AllTrialsTest {
     @TempDir

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The launcher's writer of an archive outlives the script, and still changes a folder that a test is about to delete. */
+/**
+ * The launcher's writer of an archive outlives the script, and still changes a folder that a test
+ * is about to delete.
+ */
 final class BackgroundProcesses {
     private BackgroundProcesses() {}
 

@@ -50,8 +50,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * The transcripts of the catalogue, and tables of its verdicts and numbers. {@code -Danachron.golden=rewrite} leaves the tables
- * alone, so that a new sentence cannot hide a new result; {@code -Danachron.results=rewrite} writes them.
+ * The transcripts of the catalogue, and tables of its verdicts and numbers.
+ * {@code -Danachron.golden=rewrite} leaves the tables alone, so that a new sentence cannot hide a
+ * new result; {@code -Danachron.results=rewrite} writes them.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
@@ -140,7 +141,9 @@ class CatalogueResultsTest {
                 .allSatisfy((slide, notices) -> assertThat(notices).as(slide).isEmpty());
     }
 
-    /** A diagram has no captions of its own, so the beginning of its description takes their place. */
+    /**
+     * A diagram has no captions of its own, so the beginning of its description takes their place.
+     */
     private static List<String> firstScreens(String name, Report report) {
         PageView page = PageView.of(report, film -> "");
         List<String> rows = new ArrayList<>(
@@ -187,7 +190,10 @@ class CatalogueResultsTest {
         return text.toString().replace(System.lineSeparator(), "\n");
     }
 
-    /** A newcomer takes the faults of a scenario for the cause. So {@code blame} must name one for a violation that it shows. */
+    /**
+     * A newcomer takes the faults of a scenario for the cause. So {@code blame} must name one for a
+     * violation that it shows.
+     */
     @Test
     void anExpectedViolationNeedsAFault() {
         assertThat(withoutCause)

@@ -21,7 +21,10 @@ class CommandsAgreeTest {
     @TempDir
     private Path folder;
 
-    /** Runs a command whose words that begin with {@code ~} are in the test's folder, and joins its lines. */
+    /**
+     * Runs a command whose words that begin with {@code ~} are in the test's folder, and joins its
+     * lines.
+     */
     private String said(String command) {
         Ran ran = Ran.of(command.replace("~", folder + "/").split(" +"));
         // Paths, commands and the lines of a scenario cannot be broken.

@@ -24,9 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What must hold of every scenario in the catalogue. Each is run once here, with its page. A quarter of them also run
- * on every other Java of this machine; where there is no other, in a fresh one of the same. {@code -Danachron.only=chaos,pbs}
- * chooses some, and {@code -Danachron.elsewhere=all} runs all on the other Javas.
+ * What must hold of every scenario in the catalogue. Each is run once here, with its page. A
+ * quarter of them also run on every other Java of this machine; where there is no other, in a fresh
+ * one of the same. {@code -Danachron.only=chaos,pbs} chooses some, and
+ * {@code -Danachron.elsewhere=all} runs all on the other Javas.
  */
 @Tag("long")
 class EveryScenarioTest {
@@ -36,7 +37,10 @@ class EveryScenarioTest {
                     || SCENARIOS.indexOf(name) % 4 == 0
                     || WholeCatalogue.isDrawn(name))
             .toList();
-    /** Another locale, time zone, encoding and user; the current folder and the order of scenarios differ, too. */
+    /**
+     * Another locale, time zone, encoding and user; the current folder and the order of scenarios
+     * differ, too.
+     */
     private static final List<String> OTHERWISE = List.of(
             "-Duser.language=tr",
             "-Duser.country=TR",

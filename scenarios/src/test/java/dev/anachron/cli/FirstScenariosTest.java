@@ -65,7 +65,10 @@ class FirstScenariosTest {
         return value instanceof Value.Int whole ? whole.number() : 0;
     }
 
-    /** Each number is written once, so a read is stale if another was applied after its own and before it began. */
+    /**
+     * Each number is written once, so a read is stale if another was applied after its own and
+     * before it began.
+     */
     private static List<Operation> stale(Run run) {
         Map<Long, Long> appliedNanos = new LinkedHashMap<>();
         run.trace()

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a reader sees of a page before scrolling: the question, the answer, and the moments that explain it. */
+/**
+ * What a reader sees of a page before scrolling: the question, the answer, and the moments that
+ * explain it.
+ */
 @Tag("long")
 class FirstScreenTest {
     private static final Pattern TAGS = Pattern.compile("<[^>]+>");

@@ -111,7 +111,9 @@ class InstalledIT {
         assertThat(folder.resolve("slim")).isDirectoryRecursivelyContaining("glob:**.svg");
     }
 
-    /** The archives of classes, as soon as Java has written so many, but after a minute in any case. */
+    /**
+     * The archives of classes, as soon as Java has written so many, but after a minute in any case.
+     */
     private List<String> archives(int awaited) throws IOException, InterruptedException {
         List<String> names = List.of();
         for (int tries = 0; tries < 3_000; tries++) {
@@ -239,7 +241,10 @@ class InstalledIT {
         return new Ran(process.waitFor(), out, Files.readString(err));
     }
 
-    /** The usual folders hold the tools of the script, and often Maven, too: so a Maven that fails comes first. */
+    /**
+     * The usual folders hold the tools of the script, and often Maven, too: so a Maven that fails
+     * comes first.
+     */
     private String withoutMaven() throws IOException {
         Path tools = Files.createDirectories(folder.resolve("tools"));
         Path maven = tools.resolve("mvn");

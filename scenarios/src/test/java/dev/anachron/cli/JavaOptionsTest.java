@@ -111,7 +111,9 @@ class JavaOptionsTest {
                 .noneMatch(option -> option.endsWith("GC") || option.startsWith("-XX:AOTCache"));
     }
 
-    /** All packages have the same date, so a new jar is older than the archive of its predecessor. */
+    /**
+     * All packages have the same date, so a new jar is older than the archive of its predecessor.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -148,7 +150,10 @@ class JavaOptionsTest {
         assertThat(folder.resolve("cache/anachron")).isDirectoryNotContaining("glob:**/classes-*");
     }
 
-    /** The writer of an archive waits for Java's end, which such a caller notices only after the end of the output. */
+    /**
+     * The writer of an archive waits for Java's end, which such a caller notices only after the end
+     * of the output.
+     */
     @Test
     void aCallerCanReadTheWholeOutputOfTheFirstCheck() throws Exception {
         Process caller = started("25", "check", "", """

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds texts that overlap, are cut or found no place in the pictures of a page. It reads their SVG, and measures with a real font. */
+/**
+ * Finds texts that overlap, are cut or found no place in the pictures of a page. It reads their
+ * SVG, and measures with a real font.
+ */
 final class LabelJudge {
     private static final Pattern VIEW_BOX = Pattern.compile("viewBox=\"0 0 ([\\d.]+) ([\\d.]+)\"");
     private static final Pattern GROUP_OR_TEXT = Pattern.compile(

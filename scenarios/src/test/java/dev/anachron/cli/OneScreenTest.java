@@ -28,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code run} prints one screen, from which no harm or price is missing. {@code -Danachron.screens=500} tries more scenarios. */
+/**
+ * {@code run} prints one screen, from which no harm or price is missing.
+ * {@code -Danachron.screens=500} tries more scenarios.
+ */
 @Tag("long")
 class OneScreenTest {
     private static final String RAFT = """
@@ -37,7 +40,10 @@ class OneScreenTest {
             cluster: { protocol: raft, nodes: 3, settings: { preferred: 1 } }
             """;
 
-    /** Without one of the first two crashes the outage is shorter. Without the last one there is none. */
+    /**
+     * Without one of the first two crashes the outage is shorter. Without the last one there is
+     * none.
+     */
     private static final String MANY_FAULTS = """
             duration: 6s
             cluster: { protocol: primary-backup, nodes: 5, settings: { replication: async } }
@@ -222,7 +228,10 @@ class OneScreenTest {
         return LongStream.rangeClosed(1, Long.getLong("anachron.screens", 25));
     }
 
-    /** {@link CatalogueResultsTest} does the same for the catalogue, whose scenarios have many variants. */
+    /**
+     * {@link CatalogueResultsTest} does the same for the catalogue, whose scenarios have many
+     * variants.
+     */
     @ParameterizedTest
     @MethodSource("numbers")
     void everyHarmOfTheFullTableIsOnTheScreen(long number) {

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A run with variants and a fault compares them by phase: in its answer, in its page, and on a slide. */
+/**
+ * A run with variants and a fault compares them by phase: in its answer, in its page, and on a
+ * slide.
+ */
 class RunComparisonTest {
     private static final String SCENARIO = """
             question: Who waits for the slow replica?

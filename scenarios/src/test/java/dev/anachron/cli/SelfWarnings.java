@@ -7,7 +7,10 @@ import dev.anachron.report.warning.Warning;
 import java.util.List;
 import java.util.Map;
 
-/** The warnings about a scenario's own set-up, and the scenarios of the catalogue whose lesson they are. */
+/**
+ * The warnings about a scenario's own set-up, and the scenarios of the catalogue whose lesson they
+ * are.
+ */
 final class SelfWarnings {
     private static final String OVERLOAD = "the queue grows without end";
     private static final String SPLIT_VOTES = "without randomness, elections keep failing";

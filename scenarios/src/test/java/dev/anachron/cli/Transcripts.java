@@ -15,11 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The golden transcripts: what people see. They lie in {@code src/test/resources/golden}; after a change on purpose,
- * {@code -Danachron.golden=rewrite} rewrites them. Read the difference before you commit it.
+ * The golden transcripts: what people see. They lie in {@code src/test/resources/golden}; after a
+ * change on purpose, {@code -Danachron.golden=rewrite} rewrites them. Read the difference before
+ * you commit it.
  *
- * <p>All hashes of runs are in one file, {@code hashes.txt}; a transcript has {@code <hash 1>} in their places. So a
- * change that touches hashes only is one difference. It means that simulations changed.
+ * <p>All hashes of runs are in one file, {@code hashes.txt}; a transcript has {@code <hash 1>} in
+ * their places. So a change that touches hashes only is one difference. It means that simulations
+ * changed.
  */
 public final class Transcripts {
     static final Path FOLDER = Path.of("src", "test", "resources", "golden");

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What commands print; {@link EveryScenarioTest} has what {@code run --details} prints for each scenario of the catalogue.
- * {@link Transcripts} says how to rewrite the texts.
+ * What commands print; {@link EveryScenarioTest} has what {@code run --details} prints for each
+ * scenario of the catalogue. {@link Transcripts} says how to rewrite the texts.
  */
 @Tag("long")
 class TranscriptsTest {

@@ -26,7 +26,9 @@ final class WholeCatalogue {
 
     private WholeCatalogue() {}
 
-    /** Runs the scenarios that the later arguments name into the folder that the first one names. */
+    /**
+     * Runs the scenarios that the later arguments name into the folder that the first one names.
+     */
     public static void main(String[] args) {
         for (String scenario : Arrays.asList(args).subList(1, args.length)) {
             assertFine(scenario, run(scenario, Path.of(args[0])));

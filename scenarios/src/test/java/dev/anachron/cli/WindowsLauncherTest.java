@@ -16,9 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What cmd makes of {@code anachron.cmd}, as far as its rules can be checked without Windows. cmd replaces
- * {@code %NAMES%} before it reads a line or a block: a folder such as {@code anachron-main (1)} then ends a
- * block, and {@code %NAME:a=b%} leaves {@code a=b} when there is no NAME.
+ * What cmd makes of {@code anachron.cmd}, as far as its rules can be checked without Windows. cmd
+ * replaces {@code %NAMES%} before it reads a line or a block: a folder such as
+ * {@code anachron-main (1)} then ends a block, and {@code %NAME:a=b%} leaves {@code a=b} when there
+ * is no NAME.
  */
 class WindowsLauncherTest {
     private static final Path LAUNCHER = Path.of("../anachron.cmd");
@@ -35,7 +36,10 @@ class WindowsLauncherTest {
     private static final Pattern OF_PEOPLE = Pattern.compile("%[A-Z_]*JAVA_HOME%");
 
     private static final Pattern LABEL = Pattern.compile("(?:goto |call :)([a-z]+)");
-    /** What is before a parenthesis that opens a block or a loop's list; in an echo it is a character. */
+    /**
+     * What is before a parenthesis that opens a block or a loop's list; in an echo it is a
+     * character.
+     */
     private static final Pattern OPENS =
             Pattern.compile("(?i)^ *$|\\b(?:do|in|else) *$|^ *if (?!.* (?:echo|set|call) ).* $");
 
@@ -52,7 +56,9 @@ class WindowsLauncherTest {
         assertThat(broken(text.lines().toList())).isEmpty();
     }
 
-    /** Only the launcher for other systems builds further modules, since real servers need Linux. */
+    /**
+     * Only the launcher for other systems builds further modules, since real servers need Linux.
+     */
     @Test
     void bothLaunchersBuildTheSame() throws IOException {
         String other = Files.readString(Path.of("../anachron")).replace("$module", "");
@@ -143,7 +149,10 @@ class WindowsLauncherTest {
                 .toList();
     }
 
-    /** People write {@code set JAVA_HOME="C:\Program Files (x86)\Java"}, with the quotes in the value. */
+    /**
+     * People write {@code set JAVA_HOME="C:\Program Files (x86)\Java"}, with the quotes in the
+     * value.
+     */
     private static List<String> ownQuotes(String line, List<String> before) {
         return OF_PEOPLE
                 .matcher(line)

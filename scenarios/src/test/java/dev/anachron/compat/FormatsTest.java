@@ -22,9 +22,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What people made with earlier versions keeps working. There is a folder for each version of the formats, written by
- * the program of that time: scenarios, a result, a sweep, a kept test. When a format changes, add a folder. Its
- * scenarios are a sample with every word that the earlier ones lack.
+ * What people made with earlier versions keeps working. There is a folder for each version of the
+ * formats, written by the program of that time: scenarios, a result, a sweep, a kept test. When a
+ * format changes, add a folder. Its scenarios are a sample with every word that the earlier ones
+ * lack.
  */
 @Tag("long")
 class FormatsTest {

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The page on bug switches is made from the switches and from the scenarios that set them. The transcripts of these
- * scenarios show that the expectations named there are met.
+ * The page on bug switches is made from the switches and from the scenarios that set them. The
+ * transcripts of these scenarios show that the expectations named there are met.
  */
 @Tag("long")
 class BugsReferenceTest {

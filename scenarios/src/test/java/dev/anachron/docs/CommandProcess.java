@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Objects;
 import tools.jackson.databind.ObjectMapper;
 
-/** One process that runs many commands in a folder, since a running Java cannot change its working directory. */
+/**
+ * One process that runs many commands in a folder, since a running Java cannot change its working
+ * directory.
+ */
 final class CommandProcess implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 

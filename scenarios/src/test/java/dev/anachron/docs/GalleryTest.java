@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each command of the gallery draws the picture above it. {@code -Danachron.golden=rewrite} replaces the pictures. */
+/**
+ * Each command of the gallery draws the picture above it. {@code -Danachron.golden=rewrite}
+ * replaces the pictures.
+ */
 @Tag("long")
 public class GalleryTest {
     private static final Path DOCS = Path.of("../docs");

@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>A block after a sentence that ends with {@code `name.ext`:} is a file.
- *   <li>In a block of text or shell that begins with "$ ", such lines are commands and the others their output. In
- *       any other, each line is a command. So is {@code `anachron …`} in a sentence.
+ *   <li>In a block of text or shell that begins with "$ ", such lines are commands and the others
+ *       their output. In any other, each line is a command. So is {@code `anachron …`} in a
+ *       sentence.
  *   <li>A link to the README gives the reader the files that it shows.
  *   <li>A command ends with exit code 0, unless it has a comment such as "# exit 1".
  * </ul>

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Follows each {@link Guide} in an empty folder, and compares exit codes and output. It needs Python and a C compiler.
- * {@code -Danachron.only=hunt.md,experiments.md} selects pages.
+ * Follows each {@link Guide} in an empty folder, and compares exit codes and output. It needs
+ * Python and a C compiler. {@code -Danachron.only=hunt.md,experiments.md} selects pages.
  */
 @Tag("long")
 class GuidesTest {
@@ -186,7 +186,10 @@ class GuidesTest {
         };
     }
 
-    /** A challenge runs for one virtual second, since our node copies its whole state for each operation. */
+    /**
+     * A challenge runs for one virtual second, since our node copies its whole state for each
+     * operation.
+     */
     private static List<String> withOurNode(List<String> arguments) {
         List<String> changed = new ArrayList<>(arguments);
         if (arguments.contains("./node")) {

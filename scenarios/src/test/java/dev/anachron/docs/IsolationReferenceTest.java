@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/isolation.md}: each anomaly is tried at each isolation level, as Hermitage does with databases. */
+/**
+ * {@code docs/reference/isolation.md}: each anomaly is tried at each isolation level, as Hermitage
+ * does with databases.
+ */
 class IsolationReferenceTest {
     private static final String YAML = """
             name: tried

@@ -173,7 +173,10 @@ class JavaExamplesTest {
         return "import org.junit.jupiter.api.Test; class ReadmeTest {" + fragments("@Test.*") + "}";
     }
 
-    /** The smallest protocol with the manual's methods and statements. Calls within sentences are only compiled. */
+    /**
+     * The smallest protocol with the manual's methods and statements. Calls within sentences are
+     * only compiled.
+     */
     private Path protocolOfFragments() throws IOException {
         String calls = inPages("`([A-Z]\\w+\\.[\\w.]+\\([^`)][^`]*\\))`").stream()
                 .collect(joining(";", "void calls() {", ";}"));

@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/scenarios.md} lists the scenarios that come with the program, by their folders. */
+/**
+ * {@code docs/reference/scenarios.md} lists the scenarios that come with the program, by their
+ * folders.
+ */
 class ScenariosReferenceTest {
     private static final Path CATALOGUE = Path.of("catalogue");
 

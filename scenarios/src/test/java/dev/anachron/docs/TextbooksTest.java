@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The commands on the page about textbooks. {@code EveryScenarioTest} runs the variants that they name. */
+/**
+ * The commands on the page about textbooks. {@code EveryScenarioTest} runs the variants that they
+ * name.
+ */
 class TextbooksTest {
     private static final Path PAGE = Path.of("../docs/reference/textbooks.md");
     private static final Pattern COMMAND =

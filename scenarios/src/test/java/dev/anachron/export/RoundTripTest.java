@@ -306,8 +306,8 @@ class RoundTripTest {
     }
 
     /**
-     * Porcupine's viewer draws all annotations of a tag on one line (github.com/anishathalye/porcupine,
-     * visualization/index.js): so what overlaps needs several.
+     * Porcupine's viewer draws all annotations of a tag on one line
+     * (github.com/anishathalye/porcupine, visualization/index.js): so what overlaps needs several.
      */
     @Test
     void porcupineDrawsFaultsBesideEachOther() throws Exception {
@@ -323,7 +323,10 @@ class RoundTripTest {
         assertThat(free).containsOnlyKeys("faults", "faults 2");
     }
 
-    /** An asynchronous slice needs an end, also of a fault that has none (Chrome's Trace Event Format). */
+    /**
+     * An asynchronous slice needs an end, also of a fault that has none (Chrome's Trace Event
+     * Format).
+     */
     @Test
     void perfettosFaultsEnd() throws Exception {
         JsonNode events = JsonMapper.shared()

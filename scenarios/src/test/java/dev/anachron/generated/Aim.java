@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Chooses the settings and levels that one row of a protocol's promises needs. Some rows have ten preconditions, which
- * independent draws hardly ever meet.
+ * Chooses the settings and levels that one row of a protocol's promises needs. Some rows have ten
+ * preconditions, which independent draws hardly ever meet.
  */
 final class Aim {
     private final Draws draws;

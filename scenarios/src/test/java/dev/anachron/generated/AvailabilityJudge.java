@@ -108,7 +108,10 @@ final class AvailabilityJudge implements Judge {
                         && load.client(one.client()).workload().nanos() == 0);
     }
 
-    /** After a rare request is missed, availability estimates the time until the next prompt answer of its kind. This is the longest such time. */
+    /**
+     * After a rare request is missed, availability estimates the time until the next prompt answer
+     * of its kind. This is the longest such time.
+     */
     private static long estimatedNanos(Result result) {
         long longest = 0;
         for (Dossier part : result.judged().dossier().parts()) {
@@ -188,7 +191,10 @@ final class AvailabilityJudge implements Judge {
                         first.invokedNanos(), Math.min(untilNanos, result.run().simulatedNanos()));
     }
 
-    /** Only an open client calls again while it waits, and the new request then shows whether it is served. */
+    /**
+     * Only an open client calls again while it waits, and the new request then shows whether it is
+     * served.
+     */
     private static long nextCallNanos(Operation one, Result result) {
         return result.operations().stream()
                 .skip(one.id() + 1L)

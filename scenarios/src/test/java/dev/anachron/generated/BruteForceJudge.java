@@ -15,7 +15,10 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
-/** For small histories, the strongest models hold just when some order of the operations explains all answers. */
+/**
+ * For small histories, the strongest models hold just when some order of the operations explains
+ * all answers.
+ */
 final class BruteForceJudge implements Judge {
     /** Without the order of real time, only this many operations can be tried in every order. */
     private static final int FEW = 14;
@@ -69,7 +72,10 @@ final class BruteForceJudge implements Judge {
                 .orElseThrow();
     }
 
-    /** If two clients each get an answer and call again in the same instant, both answers may count as earlier than both calls. */
+    /**
+     * If two clients each get an answer and call again in the same instant, both answers may count
+     * as earlier than both calls.
+     */
     private static boolean inLockstep(Operation first, Operation second, Result result) {
         long instant = second.invokedNanos();
         return first.ok()
@@ -98,8 +104,9 @@ final class BruteForceJudge implements Judge {
     }
 
     /**
-     * A run also knows which transaction wrote a value that occurs twice, and which of those without an answer were aborted. If
-     * that matters, it may find a violation that the values alone do not show.
+     * A run also knows which transaction wrote a value that occurs twice, and which of those
+     * without an answer were aborted. If that matters, it may find a violation that the values
+     * alone do not show.
      */
     private static void transactions(
             String level,

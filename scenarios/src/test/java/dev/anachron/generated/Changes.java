@@ -60,7 +60,10 @@ final class Changes {
                 && (first.client().equals(second.client()) || overConnections);
     }
 
-    /** The object after an operation; empty if a single copy with this value would have answered otherwise. */
+    /**
+     * The object after an operation; empty if a single copy with this value would have answered
+     * otherwise.
+     */
     static List<Value> after(Value held, Operation operation) {
         Command command = operation.command();
         Value next = held;

@@ -16,7 +16,8 @@ import java.util.Map;
 /** Draws the key {@code clients}. */
 record ClientGenerator(Draws draws, Parties parties) {
     /**
-     * The clients. Mostly they have the same workload and levels, as the clients of one application do.
+     * The clients. Mostly they have the same workload and levels, as the clients of one application
+     * do.
      *
      * @param workloads those that the cluster serves; empty for clients that only follow the script
      */

@@ -42,7 +42,10 @@ final class ClientsView {
                 new History.Circumstances(false, history.circumstances().lastFaultNanos()));
     }
 
-    /** Whether each value that transactions read names its write, and that write is known to have committed. */
+    /**
+     * Whether each value that transactions read names its write, and that write is known to have
+     * committed.
+     */
     static boolean tellsAll(Result result) {
         Set<List<Object>> written = new HashSet<>();
         Set<List<Object>> read = new HashSet<>();
@@ -101,7 +104,10 @@ final class ClientsView {
         return ((Command.Transaction) operation.command()).statements();
     }
 
-    /** Whether Elle's format can hold the transactions: reads and writes of registers, or of lists, without conditions. */
+    /**
+     * Whether Elle's format can hold the transactions: reads and writes of registers, or of lists,
+     * without conditions.
+     */
     static boolean fitsElle(Result result) {
         List<Statement> all = result.operations().stream()
                 .flatMap(one -> statements(one).stream())

@@ -23,7 +23,10 @@ import java.util.List;
 
 /** The verdicts of a run agree with those on its clients' view alone. */
 final class ClientsViewJudge implements Judge {
-    /** These concern the order in which the store put the writes, so versions can show a violation that values do not. */
+    /**
+     * These concern the order in which the store put the writes, so versions can show a violation
+     * that values do not.
+     */
     private static final List<String> BY_VERSIONS = List.of(
             "monotonic-reads",
             "monotonic-writes",

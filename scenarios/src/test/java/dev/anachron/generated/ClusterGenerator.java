@@ -16,7 +16,10 @@ record ClusterGenerator(Draws draws) {
     /** The name of the version to which nodes are upgraded. */
     private static final String VERSION = "new";
 
-    /** The share of scenarios with transactions, in percent: their language is as large as that of all others. */
+    /**
+     * The share of scenarios with transactions, in percent: their language is as large as that of
+     * all others.
+     */
     private static final int TRANSACTIONS = 18;
 
     /** The protocol or system, with its nodes and shards. */

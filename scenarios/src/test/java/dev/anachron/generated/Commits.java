@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** When acknowledged changes were committed at the latest, read from the trace a second time for the judges. */
+/**
+ * When acknowledged changes were committed at the latest, read from the trace a second time for the
+ * judges.
+ */
 final class Commits {
     private final Map<Command, Set<Version>> executions = new HashMap<>();
     private final Map<Command, Integer> answers = new HashMap<>();
@@ -66,7 +69,10 @@ final class Commits {
                 .reduce(change.returnedNanos(), Math::min);
     }
 
-    /** Whether its command was also executed without an answer, at a time that the history does not show. */
+    /**
+     * Whether its command was also executed without an answer, at a time that the history does not
+     * show.
+     */
     boolean mayRepeat(Operation change) {
         return executions.getOrDefault(change.command(), Set.of()).size()
                 > answers.getOrDefault(change.command(), 0);

@@ -5,7 +5,10 @@ import static dev.anachron.generated.Draws.map;
 import java.util.List;
 import java.util.Map;
 
-/** Draws faults that are likely to lose writes, leave replicas behind or stop the store. A correct run cannot show a missed violation. */
+/**
+ * Draws faults that are likely to lose writes, leave replicas behind or stop the store. A correct
+ * run cannot show a missed violation.
+ */
 record DamageGenerator(Draws draws, Parties parties) {
 
     List<Object> faults() {

@@ -22,8 +22,8 @@ final class Draws {
     private final Random random;
 
     /**
-     * How often optional keys appear, in percent. It differs between scenarios, so that some are plain and others
-     * combine many features (Groce and others, "Swarm testing", 2012).
+     * How often optional keys appear, in percent. It differs between scenarios, so that some are
+     * plain and others combine many features (Groce and others, "Swarm testing", 2012).
      */
     private final int density;
 
@@ -80,7 +80,10 @@ final class Draws {
         }
     }
 
-    /** Sets a key in one of 50 maps. The map's content decides, so that all other draws stay as they are. */
+    /**
+     * Sets a key in one of 50 maps. The map's content decides, so that all other draws stay as they
+     * are.
+     */
     static void rarely(Map<String, Object> map, String key, Object value) {
         if (new SplittableRandom((map + key).hashCode()).nextInt(50) == 0) {
             map.put(key, value);
@@ -100,8 +103,8 @@ final class Draws {
     }
 
     /**
-     * A duration in milliseconds. Many are close to once or twice one of the timeouts, since races happen when a timer is
-     * about to fire.
+     * A duration in milliseconds. Many are close to once or twice one of the timeouts, since races
+     * happen when a timer is about to fire.
      */
     long millisNear(List<Long> timeoutsNanos, double low, double high) {
         if (timeoutsNanos.isEmpty() || percent(50)) {
@@ -148,8 +151,8 @@ final class Draws {
     }
 
     /**
-     * Some of the settings that a protocol, a workload or a fault declares. Choices come more often than numbers, since
-     * each of them selects other code.
+     * Some of the settings that a protocol, a workload or a fault declares. Choices come more often
+     * than numbers, since each of them selects other code.
      */
     Map<String, Object> settings(List<Setting> declared, int nodes) {
         Map<String, Object> given = map();
@@ -171,7 +174,10 @@ final class Draws {
         return given;
     }
 
-    /** The long timeouts among some settings, shortened to a few round trips, so that timers race with messages. */
+    /**
+     * The long timeouts among some settings, shortened to a few round trips, so that timers race
+     * with messages.
+     */
     Map<String, Object> shortTimeouts(List<Setting> declared) {
         Map<String, Object> given = map();
         declared.stream()
@@ -208,7 +214,9 @@ final class Draws {
         };
     }
 
-    /** Microseconds near a default. Long defaults are shortened, so that they matter in a short run. */
+    /**
+     * Microseconds near a default. Long defaults are shortened, so that they matter in a short run.
+     */
     private long near(String fallback) {
         long micros = micros(fallback);
         return micros == 0

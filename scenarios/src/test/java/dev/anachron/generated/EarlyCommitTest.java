@@ -30,7 +30,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A planted Raft leader handles acknowledgements during its flush, and so counts a copy that is not on its disk. */
+/**
+ * A planted Raft leader handles acknowledgements during its flush, and so counts a copy that is not
+ * on its disk.
+ */
 @Tag("long")
 class EarlyCommitTest {
     private static final String NAME = "early-commit";

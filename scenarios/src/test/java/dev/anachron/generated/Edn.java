@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a line of EDN into maps, lists and sets of tokens, without the reader that {@code check} uses. */
+/**
+ * Reads a line of EDN into maps, lists and sets of tokens, without the reader that {@code check}
+ * uses.
+ */
 final class Edn {
     private static final Pattern TOKEN =
             Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|#\\{|[\\[\\]{}]|[^\\s,\\[\\]{}]+");

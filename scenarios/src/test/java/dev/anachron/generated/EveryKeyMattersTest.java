@@ -31,10 +31,11 @@ import org.junit.jupiter.api.Test;
 /**
  * Takes each key out of generated scenarios, and expects another run, a notice or a refusal.
  *
- * <p>A timeout that does not expire changes nothing in one run. So a key fails only if it changes nothing in several
- * scenarios with the same protocol, workload or fault; after its first effect there, it is not tried again. A key with a
- * notice is always tried, and must change nothing. The set-up line has exactly the settings that can have an effect.
- * {@code -Danachron.keys=5000} tries more scenarios.
+ * <p>A timeout that does not expire changes nothing in one run. So a key fails only if it changes
+ * nothing in several scenarios with the same protocol, workload or fault; after its first effect
+ * there, it is not tried again. A key with a notice is always tried, and must change nothing. The
+ * set-up line has exactly the settings that can have an effect. {@code -Danachron.keys=5000} tries
+ * more scenarios.
  */
 @Tag("long")
 class EveryKeyMattersTest {
@@ -43,7 +44,10 @@ class EveryKeyMattersTest {
     /** A key without an effect in this many scenarios counts as ignored. */
     private static final int TRIES = 8;
 
-    /** Keys that act only in events that few short runs have: overload, a lost answer, a clock that is set. */
+    /**
+     * Keys that act only in events that few short runs have: overload, a lost answer, a clock that
+     * is set.
+     */
     private static final List<String> RARE = List.of(
             ".queue",
             ".on-exception",
@@ -141,7 +145,9 @@ class EveryKeyMattersTest {
         }
     }
 
-    /** N, R or W can stand for a setting. A list is also left out if each of its names has a notice. */
+    /**
+     * N, R or W can stand for a setting. A list is also left out if each of its names has a notice.
+     */
     private static boolean isInLineUnless(boolean noticed, Document scenario, Entry setting)
             throws InvalidScenarioException {
         String key = setting.path().get(2).toString();
@@ -165,7 +171,10 @@ class EveryKeyMattersTest {
                                 .allMatch(one -> notices.contains("'" + one + "' has no effect")));
     }
 
-    /** A time that only repeats its default decides nothing, so the line has it only if another variant differs. */
+    /**
+     * A time that only repeats its default decides nothing, so the line has it only if another
+     * variant differs.
+     */
     private static boolean isUsualTiming(Document scenario, String key, @Nullable Object written)
             throws InvalidScenarioException {
         Setup setup = Objects.requireNonNull(scenario.setup());
@@ -177,7 +186,10 @@ class EveryKeyMattersTest {
                                 one.key().equals(key) && one.topic() == SetupValue.Topic.TIMING);
     }
 
-    /** A setting that repeats its default gets no notice. So another value must get it, unless all are refused. */
+    /**
+     * A setting that repeats its default gets no notice. So another value must get it, unless all
+     * are refused.
+     */
     private static boolean isIdleDefault(Document scenario, Entry setting) {
         Setup setup = Objects.requireNonNull(scenario.setup());
         String key = setting.path().get(2).toString();

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Draws the keys {@code faults} and {@code nemesis} from the kinds and settings that faults declare.
+ * Draws the keys {@code faults} and {@code nemesis} from the kinds and settings that faults
+ * declare.
  *
  * @param heal whether every fault ends in the time in which clients are active
  */
@@ -78,7 +79,10 @@ record FaultGenerator(Draws draws, Parties parties, boolean heal) {
         return intercepts ? interception(at) : fault;
     }
 
-    /** Right after a node has sent something. It takes no draw, so that other scenarios keep their numbers. */
+    /**
+     * Right after a node has sent something. It takes no draw, so that other scenarios keep their
+     * numbers.
+     */
     private Map<String, Object> interception(int at) {
         String then = Spelling.all(Intercept.Then.values()).get(at % 3);
         Map<String, Object> fault =
@@ -111,7 +115,10 @@ record FaultGenerator(Draws draws, Parties parties, boolean heal) {
         };
     }
 
-    /** Settings without a default are alternatives, so one of them comes for certain and others seldom. */
+    /**
+     * Settings without a default are alternatives, so one of them comes for certain and others
+     * seldom.
+     */
     private Map<String, Object> withSettings(Map<String, Object> argument, FaultKind kind) {
         int nodes = parties.nodes().size();
         List<Setting> alternatives = new ArrayList<>();

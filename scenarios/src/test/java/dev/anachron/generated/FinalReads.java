@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Ends a scenario with reads of every object on every replica, after its clients have stopped and all has healed. */
+/**
+ * Ends a scenario with reads of every object on every replica, after its clients have stopped and
+ * all has healed.
+ */
 final class FinalReads {
     /** The beginning of the names of the clients that read. */
     private static final String READER = "final-";
@@ -32,7 +35,9 @@ final class FinalReads {
     /** The levels at which a replica answers from its own copy. */
     private static final List<String> OWN_COPY = List.of("eventual", "ONE");
 
-    /** The first replica also reads by the protocol's rules, which may have to recover an object. */
+    /**
+     * The first replica also reads by the protocol's rules, which may have to recover an object.
+     */
     private static final List<String> BY_PROTOCOL = List.of("strong", "all", "ALL");
 
     private FinalReads() {}

@@ -21,8 +21,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a run says is lost agrees with {@link FinalReads}. A write is lost if every node lacks it, or if the leader that
- * acknowledged it lacks it in the last read. It is kept if a lasting copy shows it.
+ * What a run says is lost agrees with {@link FinalReads}. A write is lost if every node lacks it,
+ * or if the leader that acknowledged it lacks it in the last read. It is kept if a lasting copy
+ * shows it.
  */
 final class FinalReadsJudge implements Judge {
 
@@ -172,7 +173,10 @@ final class FinalReadsJudge implements Judge {
         }
     }
 
-    /** A snapshot misses what a node has if the time of commits has gone back, or if nodes do not agree on it. */
+    /**
+     * A snapshot misses what a node has if the time of commits has gone back, or if nodes do not
+     * agree on it.
+     */
     private static boolean mayReadThePast(Result result) {
         Setup.Cluster cluster = result.setup().cluster();
         boolean snapshots = Result.versions(cluster)

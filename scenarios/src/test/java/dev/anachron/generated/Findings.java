@@ -58,7 +58,10 @@ final class Findings {
         return applies;
     }
 
-    /** Records that a judge looked for damage to an object. Only if there is some can it show that Anachron missed it. */
+    /**
+     * Records that a judge looked for damage to an object. Only if there is some can it show that
+     * Anachron missed it.
+     */
     void compared(Count damage, Recount.Type type, boolean found) {
         subjects.merge(new Subject(damage, type), found, Boolean::logicalOr);
         if (found) {

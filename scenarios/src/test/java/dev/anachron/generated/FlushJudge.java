@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * No message of a handler leaves its node before the handler's saves are flushed, except a leader's replication with {@code
- * parallel-flush}. And no leader commits an entry before it has flushed it.
+ * No message of a handler leaves its node before the handler's saves are flushed, except a leader's
+ * replication with {@code parallel-flush}. And no leader commits an entry before it has flushed it.
  */
 final class FlushJudge implements Judge {
     static final String EARLY_COMMIT = "a leader committed an entry before its flush";

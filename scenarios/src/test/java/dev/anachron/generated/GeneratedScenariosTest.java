@@ -20,7 +20,10 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterProperty;
 
-/** A fixed thousand scenarios, in which no judge may find a defect. {@link LongSearchTest} tries more. */
+/**
+ * A fixed thousand scenarios, in which no judge may find a defect. {@link LongSearchTest} tries
+ * more.
+ */
 @Tag("long")
 class GeneratedScenariosTest {
     private static final Path SHRUNK = Path.of("target", "generated", "failure.yaml");
@@ -70,7 +73,10 @@ class GeneratedScenariosTest {
         }
     }
 
-    /** Some promises apply so rarely that a thousand scenarios can miss them. With default settings they apply more often. */
+    /**
+     * Some promises apply so rarely that a thousand scenarios can miss them. With default settings
+     * they apply more often.
+     */
     private void judgeMoreUntilTested(String protocol) {
         for (int number = 1;
                 number <= 5000 && tally.of(protocol, Count.PROMISE_TESTED) == 0;

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Correct protocols keep their rules of single steps in any scenario. {@code -Danachron.steps=5000} tries more of them. */
+/**
+ * Correct protocols keep their rules of single steps in any scenario. {@code -Danachron.steps=5000}
+ * tries more of them.
+ */
 @Tag("long")
 class GeneratedStepsTest {
     @Test

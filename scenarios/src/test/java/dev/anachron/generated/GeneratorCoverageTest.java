@@ -21,12 +21,17 @@ import org.junit.jupiter.api.Test;
 class GeneratorCoverageTest {
     private static final int SCENARIOS_AT_MOST = 20_000;
 
-    /** These scenarios have the rarest words. If the generator changes, the test only takes longer. */
+    /**
+     * These scenarios have the rarest words. If the generator changes, the test only takes longer.
+     */
     private static final int[] FIRST = {
         310, 351, 409, 430, 433, 443, 446, 508, 519, 722, 811, 1493, 1833, 2464, 4996
     };
 
-    /** Only programs serve these, and a scenario cannot name a program. MaelstromTest runs their workloads. */
+    /**
+     * Only programs serve these, and a scenario cannot name a program. MaelstromTest runs their
+     * workloads.
+     */
     private static final List<String> FOR_PROGRAMS =
             List.of("unique-ids", "generate", "kafka", "poll", "commit-offsets", "list-offsets");
 

@@ -15,7 +15,9 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code history.jsonl} and {@code history.edn} hold the answers that clients got, and no others. */
+/**
+ * {@code history.jsonl} and {@code history.edn} hold the answers that clients got, and no others.
+ */
 final class HistoryFilesJudge implements Judge {
     private static final String NIL = "nil";
 

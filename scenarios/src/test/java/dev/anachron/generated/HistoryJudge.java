@@ -56,7 +56,10 @@ final class HistoryJudge implements Judge {
         });
     }
 
-    /** One of several connections skips the numbers that the others drew, so the first request of an operation tells its number. */
+    /**
+     * One of several connections skips the numbers that the others drew, so the first request of an
+     * operation tells its number.
+     */
     private static Map<Name, Operation> named(Result result) {
         Set<NodeId> sharing = new HashSet<>();
         result.operations().stream()

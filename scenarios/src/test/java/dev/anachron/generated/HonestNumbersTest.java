@@ -35,7 +35,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Three properties of all measures, on generated scenarios. {@code -Danachron.numbers=2000} tries more of them. */
+/**
+ * Three properties of all measures, on generated scenarios. {@code -Danachron.numbers=2000} tries
+ * more of them.
+ */
 @Tag("long")
 class HonestNumbersTest {
     private static final List<Measure> MEASURES = Measures.with(
@@ -145,7 +148,10 @@ class HonestNumbersTest {
                 : 0;
     }
 
-    /** No run can foresee the fate of a request that is merely under way, so one must already have waited twice the number. */
+    /**
+     * No run can foresee the fate of a request that is merely under way, so one must already have
+     * waited twice the number.
+     */
     private static boolean hadWaitedLong(Run cut, Subject measure, Measurement sooner) {
         return cut.history().operations().stream()
                 .anyMatch(one -> one.returnedNanos() == SimTime.NEVER

@@ -38,10 +38,16 @@ final class Judges {
             new StoriesJudge(),
             new ReplayJudge());
 
-    /** A generated scenario has a few thousand events. One with this many is in a loop that takes no time. */
+    /**
+     * A generated scenario has a few thousand events. One with this many is in a loop that takes no
+     * time.
+     */
     private static final long EVENTS_AT_MOST = 2_000_000;
 
-    /** The steps of a checker's search. With the usual budget one hard history takes as long as thousands of others. */
+    /**
+     * The steps of a checker's search. With the usual budget one hard history takes as long as
+     * thousands of others.
+     */
     static final long BUDGET = 10_000;
 
     private Judges() {}

@@ -11,11 +11,17 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 
-/** Tells the final reads that prove a write to be kept from those of a copy which the store has given up. */
+/**
+ * Tells the final reads that prove a write to be kept from those of a copy which the store has
+ * given up.
+ */
 final class LastingCopies {
     private LastingCopies() {}
 
-    /** A copy of an earlier epoch does not count, nor one that differs from its leader's, nor one in a cache. */
+    /**
+     * A copy of an earlier epoch does not count, nor one that differs from its leader's, nor one in
+     * a cache.
+     */
     static boolean serve(Operation read, List<Operation> finalReads, Result result) {
         Setup.Cluster cluster = result.setup().cluster();
         String key = read.command().key();
@@ -35,7 +41,10 @@ final class LastingCopies {
                 && !isRepaired(read, result);
     }
 
-    /** Whether the node of a read took another version afterwards, since a final read at all replicas repaired it. */
+    /**
+     * Whether the node of a read took another version afterwards, since a final read at all
+     * replicas repaired it.
+     */
     private static boolean isRepaired(Operation read, Result result) {
         return result.run().history().circumstances().leaderless()
                 && result.run()
@@ -47,7 +56,10 @@ final class LastingCopies {
                                 && stored.holding() == Holding.TAKEN);
     }
 
-    /** Whether the node of a read has removed an entry that it had executed. Its state then shows what no log has. */
+    /**
+     * Whether the node of a read has removed an entry that it had executed. Its state then shows
+     * what no log has.
+     */
     private static boolean hasLeftItsLog(Operation read, Result result) {
         long executed = 0;
         for (Noted noted : result.run()

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The same experiment gives the same result. {@code -Danachron.laws=1000} tests each law on that many scenarios. */
+/**
+ * The same experiment gives the same result. {@code -Danachron.laws=1000} tests each law on that
+ * many scenarios.
+ */
 @Tag("long")
 class LawsTest {
     private static final int SCENARIOS =

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The counts of lost updates and refused writes agree with the answers that the storage sent, whether or not they arrived. */
+/**
+ * The counts of lost updates and refused writes agree with the answers that the storage sent,
+ * whether or not they arrived.
+ */
 final class LocksJudge implements Judge {
     @Override
     public void judge(Result result, Findings findings) {
@@ -65,7 +68,10 @@ final class LocksJudge implements Judge {
         return -1;
     }
 
-    /** A client that was paused may give up and get the refusal in the same instant, so the order of the trace decides. */
+    /**
+     * A client that was paused may give up and get the refusal in the same instant, so the order of
+     * the trace decides.
+     */
     private static boolean endedWithRefusal(Operation write, long serial, Result result) {
         return result.run().trace().events().stream()
                 .takeWhile(

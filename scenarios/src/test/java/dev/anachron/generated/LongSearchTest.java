@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Judges the scenarios with the numbers {@code -Danachron.scenarios=1..200000} on all processors. It goes on after a defect,
- * and shrinks the first scenario with each kind of defect into {@code target/generated}.
+ * Judges the scenarios with the numbers {@code -Danachron.scenarios=1..200000} on all processors.
+ * It goes on after a defect, and shrinks the first scenario with each kind of defect into
+ * {@code target/generated}.
  */
 @EnabledIfSystemProperty(named = "anachron.scenarios", matches = "\\d+\\.\\.\\d+")
 @Tag("long")
@@ -28,7 +29,10 @@ class LongSearchTest {
     private static final Path FOLDER = Path.of("target", "generated");
     private static final int PROGRESS_EVERY = 10_000;
 
-    /** A search of this many scenarios meets each kind of damage with each protocol and type of object. */
+    /**
+     * A search of this many scenarios meets each kind of damage with each protocol and type of
+     * object.
+     */
     private static final int ENOUGH_FOR_ALL = 40_000;
 
     private final Tally tally = new Tally();

@@ -61,7 +61,10 @@ final class NumbersJudge implements Judge {
         implied(result, findings);
     }
 
-    /** What one copy would have answered lacks nothing, and transfers that ran one after the other keep the total. */
+    /**
+     * What one copy would have answered lacks nothing, and transfers that ran one after the other
+     * keep the total.
+     */
     private static void implied(Result result, Findings findings) {
         for (String measure :
                 List.of("lost-additions", "surplus-additions", "lost-items", "returned-items")) {
@@ -181,7 +184,10 @@ final class NumbersJudge implements Judge {
         return said < lacked && said >= lacked - late(changes, lastReads, result) ? said : lacked;
     }
 
-    /** How many of these changes reached all replicas for good only after the last read began, by the nodes' own values. */
+    /**
+     * How many of these changes reached all replicas for good only after the last read began, by
+     * the nodes' own values.
+     */
     private static long late(
             List<Operation> changes, Map<String, Operation> lastReads, Result result) {
         Run run = Simulation.of(result.setup(), result.run().seed())
@@ -217,7 +223,10 @@ final class NumbersJudge implements Judge {
                 .count();
     }
 
-    /** Whether a client has asked by then to put the item back, so that a replica may rightly hold it. */
+    /**
+     * Whether a client has asked by then to put the item back, so that a replica may rightly hold
+     * it.
+     */
     private static boolean isInsertedAgain(Operation removal, long atNanos, Result result) {
         Command.Remove remove = (Command.Remove) removal.command();
         return result.operations().stream()
@@ -228,7 +237,9 @@ final class NumbersJudge implements Judge {
                                 && other.invokedNanos() <= atNanos);
     }
 
-    /** Whether it removed an item that the read shows, although every insertion had ended before it. */
+    /**
+     * Whether it removed an item that the read shows, although every insertion had ended before it.
+     */
     private static boolean isUndone(Operation change, Operation read, List<Operation> changes) {
         return change.command() instanceof Command.Remove remove
                 && Changes.before(change, read)

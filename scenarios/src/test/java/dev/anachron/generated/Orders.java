@@ -42,7 +42,8 @@ final class Orders<S> {
     /**
      * Whether an order explains all answers; unknown if there are too many.
      *
-     * @param step the possible states after an operation; none if it cannot have had its answer in the given state
+     * @param step the possible states after an operation; none if it cannot have had its answer in
+     *     the given state
      */
     static <S> Status exists(
             List<Operation> operations,

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a run with itself without facts, with an idle client, and with a longer quiet end. None of these is good news. */
+/**
+ * Compares a run with itself without facts, with an idle client, and with a longer quiet end. None
+ * of these is good news.
+ */
 final class PairsJudge implements Judge {
     private static final String IDLE = "idle";
     private static final List<String> DAMAGE =

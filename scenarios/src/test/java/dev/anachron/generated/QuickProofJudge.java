@@ -9,7 +9,10 @@ import dev.anachron.subject.Promise;
 
 import java.util.stream.Stream;
 
-/** If a sweep's quick proof of sequential consistency succeeds, the checkers of a single run must find no breach. */
+/**
+ * If a sweep's quick proof of sequential consistency succeeds, the checkers of a single run must
+ * find no breach.
+ */
 final class QuickProofJudge implements Judge {
     @Override
     public void judge(Result result, Findings findings) {

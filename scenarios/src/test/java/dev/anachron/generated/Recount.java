@@ -16,10 +16,11 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * One object of a history, and the changes that its reads missed. It compares every change with every other, by values and
- * real time alone.
+ * One object of a history, and the changes that its reads missed. It compares every change with
+ * every other, by values and real time alone.
  *
- * @param changes those that may have taken effect; the statements of transactions count as operations
+ * @param changes those that may have taken effect; the statements of transactions count as
+ *     operations
  */
 record Recount(String key, List<Operation> changes, List<Operation> reads) {
     /** The value that a transaction without an answer may have computed. */
@@ -117,7 +118,9 @@ record Recount(String key, List<Operation> changes, List<Operation> reads) {
         return missed(read, Operation::returnedNanos);
     }
 
-    /** The acknowledged changes that a read certainly lacks, if each was due from this moment on. */
+    /**
+     * The acknowledged changes that a read certainly lacks, if each was due from this moment on.
+     */
     List<Operation> missed(Operation read, ToLongFunction<Operation> dueNanos) {
         List<Operation> possible = changes.stream()
                 .filter(one ->
@@ -179,7 +182,10 @@ record Recount(String key, List<Operation> changes, List<Operation> reads) {
         return ValuesJudge.parts(shown).allMatch(value -> isOlder(value, change, possible));
     }
 
-    /** Whether a value was there at the start or was written, and every write of it had ended before a change began. */
+    /**
+     * Whether a value was there at the start or was written, and every write of it had ended before
+     * a change began.
+     */
     private static boolean isOlder(Value value, Operation change, List<Operation> possible) {
         List<Operation> writers = possible.stream()
                 .filter(one -> List.of(value, ANY)

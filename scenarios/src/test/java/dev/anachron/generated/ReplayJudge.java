@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The stored scenario gives the same run. Some scenarios also go through the commands {@code run} and {@code replay}, with
- * their stories, files and page, which takes many times as long.
+ * The stored scenario gives the same run. Some scenarios also go through the commands {@code run}
+ * and {@code replay}, with their stories, files and page, which takes many times as long.
  */
 final class ReplayJudge implements Judge {
     private static final int COMMANDS_EVERY = Integer.getInteger("anachron.commands", 25);

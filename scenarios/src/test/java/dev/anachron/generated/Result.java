@@ -117,7 +117,9 @@ record Result(Document document, Loaded loaded, Judged judged) {
         return modes;
     }
 
-    /** The failures of the faults, and those that the cluster and the network have from the start. */
+    /**
+     * The failures of the faults, and those that the cluster and the network have from the start.
+     */
     Set<FailureMode> failures() {
         Setup setup = setup();
         Cluster cluster = setup.cluster();

@@ -23,8 +23,8 @@ import net.jqwik.api.Shrinkable;
 import net.jqwik.api.ShrinkingDistance;
 
 /**
- * Draws scenarios from what protocols, workloads and faults declare. It does not know which parts go together: it
- * removes those that the loader objects to.
+ * Draws scenarios from what protocols, workloads and faults declare. It does not know which parts
+ * go together: it removes those that the loader objects to.
  */
 public final class ScenarioGenerator {
     private static final int REPAIRS = 4;
@@ -54,7 +54,10 @@ public final class ScenarioGenerator {
                 random -> new Shrinking(numbered(random.nextInt(Integer.MAX_VALUE))));
     }
 
-    /** The same scenario for the same number. Neighbouring numbers are mixed first, or they would begin with the same draws. */
+    /**
+     * The same scenario for the same number. Neighbouring numbers are mixed first, or they would
+     * begin with the same draws.
+     */
     public static Document numbered(long number) {
         return numbered(number, ClusterGenerator::kind);
     }

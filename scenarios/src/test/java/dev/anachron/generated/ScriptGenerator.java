@@ -8,7 +8,10 @@ import java.util.Map;
 
 /** Draws the key {@code script}. */
 final class ScriptGenerator {
-    /** Greater than the numbers that a short workload or a sum reaches, and in none of the workloads' patterns. */
+    /**
+     * Greater than the numbers that a short workload or a sum reaches, and in none of the
+     * workloads' patterns.
+     */
     private static final int FIRST_VALUE = 900_000;
 
     private static final List<String> ACCOUNTS = List.of("a1", "a2", "a3");
@@ -22,7 +25,10 @@ final class ScriptGenerator {
     /** Whether values occur twice, so that a read does not show which write it saw. */
     private final boolean repeats;
 
-    /** Whether the names of objects begin with their shard or node, so that transactions span several. */
+    /**
+     * Whether the names of objects begin with their shard or node, so that transactions span
+     * several.
+     */
     private final boolean places;
 
     private final List<Object> written = new ArrayList<>();

@@ -30,8 +30,8 @@ final class SerialDatabase {
     }
 
     /**
-     * The objects after a transaction; none if it would have had another answer. No client saw what a transaction without an
-     * answer read, so each of its conditions may have ended it or not.
+     * The objects after a transaction; none if it would have had another answer. No client saw what
+     * a transaction without an answer read, so each of its conditions may have ended it or not.
      */
     static List<SortedMap<String, Value>> after(
             SortedMap<String, Value> objects, Operation transaction, Value initially) {

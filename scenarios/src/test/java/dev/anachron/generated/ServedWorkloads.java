@@ -13,7 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The workloads that the loader accepts with a protocol. They are found once, since loading takes longer than a run.
+ * The workloads that the loader accepts with a protocol. They are found once, since loading takes
+ * longer than a run.
  *
  * @param always with its default settings
  * @param sometimes only with a setting that has no default, such as a timeout of sessions

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The session guarantees by their definitions (Terry and others, 1994). The proof of a violation has the two operations that its
- * guarantee relates, or a value that no changes give. A guarantee does not hold if values alone show that a read lacks a change.
+ * The session guarantees by their definitions (Terry and others, 1994). The proof of a violation
+ * has the two operations that its guarantee relates, or a value that no changes give. A guarantee
+ * does not hold if values alone show that a read lacks a change.
  */
 final class SessionsJudge implements Judge {
     private enum Guarantee {
@@ -92,7 +93,9 @@ final class SessionsJudge implements Judge {
         }
     }
 
-    /** One leader cannot have applied a change after another that began when the first had ended. */
+    /**
+     * One leader cannot have applied a change after another that began when the first had ended.
+     */
     private static boolean restsOnReusedVersion(
             Result result, Verdict verdict, List<Operation> proof) {
         List<Operation> changes = proof.stream()
@@ -226,7 +229,10 @@ final class SessionsJudge implements Judge {
                                     && sum < Changes.number(earlier.value()));
         }
 
-        /** Whether some of the other changes, each made once, certainly give the value that an operation found. */
+        /**
+         * Whether some of the other changes, each made once, certainly give the value that an
+         * operation found.
+         */
         boolean give(Operation operation) {
             Value found = operation.command() instanceof Command.CompareAndSet swap
                     ? swap.expected()

@@ -19,7 +19,10 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterProperty;
 
-/** Short scripts on every data type, with weak reads and wrong clocks: no stale read is missed, and none is invented. */
+/**
+ * Short scripts on every data type, with weak reads and wrong clocks: no stale read is missed, and
+ * none is invented.
+ */
 @Tag("long")
 class StalenessByValuesTest {
     private static final List<Map<String, Object>> STORES = List.of(

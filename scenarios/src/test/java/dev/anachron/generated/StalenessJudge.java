@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Stale reads and their staleness are at least those of a {@link Recount}, with and without the trace. No read is stale
- * for a change that its answer shows.
+ * Stale reads and their staleness are at least those of a {@link Recount}, with and without the
+ * trace. No read is stale for a change that its answer shows.
  */
 final class StalenessJudge implements Judge {
 
@@ -85,7 +85,10 @@ final class StalenessJudge implements Judge {
         }
     }
 
-    /** The reads of one object within a transaction count as one, since a recount spells first values differently. */
+    /**
+     * The reads of one object within a transaction count as one, since a recount spells first
+     * values differently.
+     */
     private static List<Object> name(Operation read) {
         return List.of(read.id(), read.command().key());
     }
@@ -121,7 +124,10 @@ final class StalenessJudge implements Judge {
                         && (commits.mayRepeat(change) || !isReplaced(object, read, change)));
     }
 
-    /** A sum lacks nothing if it has the early additions, and the others up to one that began before the read ended. */
+    /**
+     * A sum lacks nothing if it has the early additions, and the others up to one that began before
+     * the read ended.
+     */
     private static boolean sumMayLack(
             Recount object, Operation read, List<Operation> early, Commits commits) {
         if (read.value() instanceof Value.Siblings

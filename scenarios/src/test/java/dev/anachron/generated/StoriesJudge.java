@@ -19,7 +19,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The parts of every latency add up, and exchanging the names of two clients changes no verdict and no count of losses. */
+/**
+ * The parts of every latency add up, and exchanging the names of two clients changes no verdict and
+ * no count of losses.
+ */
 final class StoriesJudge implements Judge {
     private static final int EVERY = 4;
 

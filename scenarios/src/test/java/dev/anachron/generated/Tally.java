@@ -18,7 +18,9 @@ final class Tally {
 
     private final SortedMap<Exemption, Integer> exemptions = new TreeMap<>();
 
-    /** By protocol, type of object and kind of damage, the number of scenarios that had this damage. */
+    /**
+     * By protocol, type of object and kind of damage, the number of scenarios that had this damage.
+     */
     private final SortedMap<String, Integer> proofs = new TreeMap<>();
 
     /** The protocols and types of objects for which a judge never had anything to prove. */

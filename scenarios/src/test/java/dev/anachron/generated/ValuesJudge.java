@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Each value that was read was written before, or was there at the start. Sums are left to the other judges. */
+/**
+ * Each value that was read was written before, or was there at the start. Sums are left to the
+ * other judges.
+ */
 final class ValuesJudge implements Judge {
     @Override
     public void judge(Result result, Findings findings) {

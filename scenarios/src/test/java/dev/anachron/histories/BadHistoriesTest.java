@@ -15,7 +15,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The table of histories that cannot be judged, {@code bad-histories.txt}: each with all that is said of it. */
+/**
+ * The table of histories that cannot be judged, {@code bad-histories.txt}: each with all that is
+ * said of it.
+ */
 class BadHistoriesTest {
     private static final Path TABLE =
             Path.of("src/test/resources/dev/anachron/histories/bad-histories.txt");

@@ -321,7 +321,10 @@ class ClassNotationTest {
         }
     }
 
-    /** Whether only spaces surround the operations, and the bar borders the gap between two of them, which then share the other bar. */
+    /**
+     * Whether only spaces surround the operations, and the bar borders the gap between two of them,
+     * which then share the other bar.
+     */
     private static boolean leavesPaddedCells(String lanes, int bar) {
         return !lanes.contains("-|")
                 && !lanes.contains("─|")
@@ -329,7 +332,10 @@ class ClassNotationTest {
                         || lanes.substring(0, bar).matches("(?s).*\\| +"));
     }
 
-    /** Lanes with or without names, whose operations have lines, spaces or nothing around them, and may share a bar. */
+    /**
+     * Lanes with or without names, whose operations have lines, spaces or nothing around them, and
+     * may share a bar.
+     */
     private static String barredLanes(Random random) {
         List<String> calls = List.of("Wx1", "Rx1", "W(x)a", "R(x)NIL", "r.write(1)", "read x -> 1");
         String fill = List.of("-", "-", "─", " ", "").get(random.nextInt(5));

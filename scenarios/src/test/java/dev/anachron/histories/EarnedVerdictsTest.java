@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every answer counts: an empty one of a queue, and one that shows a transaction its own writes. */
+/**
+ * Every answer counts: an empty one of a queue, and one that shows a transaction its own writes.
+ */
 class EarnedVerdictsTest {
     private static final long BUDGET = 100_000;
 

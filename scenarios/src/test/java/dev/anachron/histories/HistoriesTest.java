@@ -221,7 +221,10 @@ class HistoriesTest {
         assertThat(HistoryFile.read(found, HistoryFile.As.IT_SAYS).history()).isEqualTo(history);
     }
 
-    /** A number and a text are not the same object; where they look alike, the text has its quotation marks. */
+    /**
+     * A number and a text are not the same object; where they look alike, the text has its
+     * quotation marks.
+     */
     @Test
     void objectsKeepTheTypesOfTheirNames() throws Exception {
         assertThat(read(

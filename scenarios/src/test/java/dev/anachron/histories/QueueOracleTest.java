@@ -26,7 +26,10 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** Compares the verdicts on small random histories of both kinds of queue with a search through all orders. */
+/**
+ * Compares the verdicts on small random histories of both kinds of queue with a search through all
+ * orders.
+ */
 class QueueOracleTest {
     private static final int HISTORIES = Integer.getInteger("anachron.queues", 1_500);
 
@@ -200,7 +203,9 @@ class QueueOracleTest {
         }
     }
 
-    /** The calls to a queue that sometimes errs. Only the steps of one client meet at an instant. */
+    /**
+     * The calls to a queue that sometimes errs. Only the steps of one client meet at an instant.
+     */
     private static List<Call> calls(Random random) {
         int clients = 1 + random.nextInt(3);
         int values = random.nextBoolean() ? 2 : Integer.MAX_VALUE;

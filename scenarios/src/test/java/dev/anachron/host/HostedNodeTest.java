@@ -225,7 +225,10 @@ class HostedNodeTest {
         return Registers.Change.of(request("c" + value, new Command.Write("x", value)));
     }
 
-    /** The log writes 1, changes members, and writes 3 and 4. Both nodes apply {@code index=value}, or only a value. */
+    /**
+     * The log writes 1, changes members, and writes 3 and 4. Both nodes apply {@code index=value},
+     * or only a value.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
             right,                   1=1 3=3 4=4,     VALID,   4

@@ -148,7 +148,10 @@ class WallsTest {
                         .and(not(resideInAnyPackage(packages(floor + " " + seen)))));
     }
 
-    /** A page lays out what the summary chose and the answer worded, so the terminal needs nothing of it. */
+    /**
+     * A page lays out what the summary chose and the answer worded, so the terminal needs nothing
+     * of it.
+     */
     @Test
     void aPageOnlyMakesHtml() {
         assertNoDependency(
@@ -394,7 +397,10 @@ class WallsTest {
                 not(resideInAPackage("dev.anachron.cli..")), resideInAPackage("picocli.."));
     }
 
-    /** Asks once for each class. ArchUnit's own rules would write a message for every allowed dependency, too. */
+    /**
+     * Asks once for each class. ArchUnit's own rules would write a message for every allowed
+     * dependency, too.
+     */
     private static void assertNoDependency(
             Predicate<? super JavaClass> from, Predicate<? super JavaClass> to) {
         List<JavaClass> origins = HOUSE.stream().filter(from).toList();

@@ -80,7 +80,10 @@ class AllowanceTest {
         }
     }
 
-    /** One write by a primary with one synchronous backup: four links of 10 ms, and two flushes of 20 ms. */
+    /**
+     * One write by a primary with one synchronous backup: four links of 10 ms, and two flushes of
+     * 20 ms.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             'seed: 1'                                                  | 230

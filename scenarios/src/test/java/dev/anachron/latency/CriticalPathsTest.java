@@ -21,7 +21,10 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Two writes reach one node at once. The second waits for the first one's work and flush, and then needs its own. */
+/**
+ * Two writes reach one node at once. The second waits for the first one's work and flush, and then
+ * needs its own.
+ */
 class CriticalPathsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client sends its rate however slow the store is, unless it has a reason to wait for each answer. */
+/**
+ * A client sends its rate however slow the store is, unless it has a reason to wait for each
+ * answer.
+ */
 class DeliveredRateTest {
 
     @TempDir
@@ -61,7 +64,10 @@ class DeliveredRateTest {
                         """).measure("ok-fraction")).isBetween(0.45, 0.57);
     }
 
-    /** A write takes the disk 4 ms, and a queue with constant service adds 4 ms × load / (2 − 2 × load). */
+    /**
+     * A write takes the disk 4 ms, and a queue with constant service adds 4 ms × load / (2 − 2 ×
+     * load).
+     */
     @Test
     void latencyRisesWithTheRate() throws IOException {
         double[] millis = SweepRun.of(

@@ -13,7 +13,9 @@ import dev.anachron.trace.TraceStore;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** A variant of a scenario beside these tests. It is measured without checkers, which saves time. */
+/**
+ * A variant of a scenario beside these tests. It is measured without checkers, which saves time.
+ */
 record Experiment(Setup setup) {
     static final String FOLDER = "src/test/resources/dev/anachron/latency/";
 

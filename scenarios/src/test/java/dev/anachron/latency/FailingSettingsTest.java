@@ -117,8 +117,9 @@ class FailingSettingsTest {
     }
 
     /**
-     * Zipf: the sum of p(1 - e^(-wpL)) over the keys. Commit wait: 1 + max(8.66, 2ε). Closed users: mean value analysis. Reads
-     * under writes: 1 + 5ρ/(1 - ρ). Loss: binomial. PBFT: 2N² - N + 1. Levels: round trips.
+     * Zipf: the sum of p(1 - e^(-wpL)) over the keys. Commit wait: 1 + max(8.66, 2ε). Closed users:
+     * mean value analysis. Reads under writes: 1 + 5ρ/(1 - ρ). Loss: binomial. PBFT: 2N² - N + 1.
+     * Levels: round trips.
      */
     @ParameterizedTest(name = "{0} {1} {2}")
     @CsvSource(delimiter = '|', textBlock = """

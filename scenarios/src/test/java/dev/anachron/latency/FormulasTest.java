@@ -24,7 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Experiments whose right values come from a formula, or from a Monte Carlo model that shares no code. Times are in ms. */
+/**
+ * Experiments whose right values come from a formula, or from a Monte Carlo model that shares no
+ * code. Times are in ms.
+ */
 @Tag("long")
 class FormulasTest {
     /** Two flushes and three handlers. */
@@ -100,7 +103,10 @@ class FormulasTest {
         return 100.0 * fresh / trials;
     }
 
-    /** The mean by Pollaczek and Khinchine, and the p99 by Lindley's recursion. A high load needs long runs. */
+    /**
+     * The mean by Pollaczek and Khinchine, and the p99 by Lindley's recursion. A high load needs
+     * long runs.
+     */
     @ParameterizedTest
     @CsvSource({"0.1, 1", "0.5, 1", "0.8, 3", "0.9, 10"})
     @Sample.OneRowIn(2)
@@ -238,7 +244,10 @@ class FormulasTest {
                 .isCloseTo(0.9, within(0.005));
     }
 
-    /** The client waits for less than an election takes, so its rate decides how many requests meet one. */
+    /**
+     * The client waits for less than an election takes, so its rate decides how many requests meet
+     * one.
+     */
     @ParameterizedTest
     @CsvSource({"1/s, 60", "5/s, 20"})
     void raftIsAsAvailableToARareClientAsToABusyOne(String rate, int seeds) throws Exception {
@@ -250,7 +259,10 @@ class FormulasTest {
                 .isBetween(0.85, 0.905);
     }
 
-    /** Each shard sees only a few of the client's requests, but the client is served all the time between them. */
+    /**
+     * Each shard sees only a few of the client's requests, but the client is served all the time
+     * between them.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 30})
     void aSecondWithoutAnswersCostsABusyClientATenthWithAnyNumberOfShards(int shards)
@@ -268,7 +280,10 @@ class FormulasTest {
         assertThat(experiment.mean("availability", 5)).isCloseTo(0.9, within(0.005));
     }
 
-    /** Each node pushes to a random other one every 100 ms, from a random phase. Readers look every 22 ms. */
+    /**
+     * Each node pushes to a random other one every 100 ms, from a random phase. Readers look every
+     * 22 ms.
+     */
     @ParameterizedTest
     @ValueSource(ints = {4, 16, 64})
     @Sample.OneRowIn(3)

@@ -65,7 +65,10 @@ class GroupCommitTest {
                 .isLessThan(3);
     }
 
-    /** Its makers measured etcd 2.1: https://etcd.io/docs/v3.3/benchmarks/etcd-2-1-0-alpha-benchmarks/. */
+    /**
+     * Its makers measured etcd 2.1:
+     * https://etcd.io/docs/v3.3/benchmarks/etcd-2-1-0-alpha-benchmarks/.
+     */
     @Test
     void etcdFittedToOneAnd256ClientsPredicts64() throws Exception {
         assertThat(etcd(1)).isCloseTo(60, withinPercentage(3));

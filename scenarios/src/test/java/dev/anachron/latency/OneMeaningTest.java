@@ -152,7 +152,10 @@ class OneMeaningTest {
         }
     }
 
-    /** The clients stop early enough for every request to end, so that the recount needs no rule for pending ones. */
+    /**
+     * The clients stop early enough for every request to end, so that the recount needs no rule for
+     * pending ones.
+     */
     private static String generated(int seed) {
         Random random = new Random(seed * 7919L);
         List<String> protocols = List.of("raft", "quorum", "primary-backup", "paxos");

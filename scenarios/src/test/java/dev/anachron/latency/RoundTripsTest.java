@@ -14,14 +14,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A healthy cluster needs the textbook's number of round trips, near and far. All links are alike, and work takes no time. */
+/**
+ * A healthy cluster needs the textbook's number of round trips, near and far. All links are alike,
+ * and work takes no time.
+ */
 @Tag("long")
 class RoundTripsTest {
     private static final String RAFT = "election-timeout: 2s..4s";
 
     /**
-     * The trips include the one between client and node. Timeouts of nodes fit the distance; clients keep their retry.
-     * A client is closed where overlapping requests cost more: a sync waits for writes, ballots duel, and reads repair.
+     * The trips include the one between client and node. Timeouts of nodes fit the distance;
+     * clients keep their retry. A client is closed where overlapping requests cost more: a sync
+     * waits for writes, ballots duel, and reads repair.
      */
     @ParameterizedTest(name = "{0} {1} {2}")
     @CsvSource(delimiter = '|', textBlock = """

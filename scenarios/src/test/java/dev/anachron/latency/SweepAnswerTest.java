@@ -117,7 +117,10 @@ class SweepAnswerTest {
         assertThat(Files.exists(sweep.out())).isEqualTo(code != 2);
     }
 
-    /** Raft's run is linearizable, and the quorum's only sequential. Neither lets a client read its own write. */
+    /**
+     * Raft's run is linearizable, and the quorum's only sequential. Neither lets a client read its
+     * own write.
+     */
     @ParameterizedTest
     @CsvSource({"raft, strong", "quorum, one"})
     void anUntestedGuaranteeHasNoChance(String protocol, String level) throws IOException {

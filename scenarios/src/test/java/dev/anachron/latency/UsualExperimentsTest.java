@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each experiment is one file and one command. {@link FormulasTest} derives the right values. The charts stay in {@code target/experiments}. */
+/**
+ * Each experiment is one file and one command. {@link FormulasTest} derives the right values. The
+ * charts stay in {@code target/experiments}.
+ */
 @Tag("long")
 class UsualExperimentsTest {
     @ParameterizedTest(name = "{0}")

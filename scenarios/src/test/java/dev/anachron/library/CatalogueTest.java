@@ -79,7 +79,9 @@ class CatalogueTest {
         }
     }
 
-    /** The same question twice, and another answer: what breaks and what mends it, both in words. */
+    /**
+     * The same question twice, and another answer: what breaks and what mends it, both in words.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -14,7 +14,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A newcomer takes a fault for the cause. So without it, the variant must not do what it is there to show. */
+/**
+ * A newcomer takes a fault for the cause. So without it, the variant must not do what it is there
+ * to show.
+ */
 class FaultsMatterTest {
     @ParameterizedTest(name = "{0}, {1}: fault {2}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -115,7 +115,10 @@ class KnobsTest {
         });
     }
 
-    /** They are for a page: what ran, and what a result keeps of it, is the same with them and without. */
+    /**
+     * They are for a page: what ran, and what a result keeps of it, is the same with them and
+     * without.
+     */
     @Test
     void knobsChangeNothing() throws InvalidScenarioException {
         String knobs = "knobs: [{ path: faults.2.for, label: Length, range: 1s..5s }]";

@@ -132,7 +132,9 @@ class NemesisTest {
         assertThat(times.values()).allSatisfy(count -> assertThat(count).isBetween(37, 117));
     }
 
-    /** Where strikes do not get in each other's way, one kind fewer changes nothing of the others. */
+    /**
+     * Where strikes do not get in each other's way, one kind fewer changes nothing of the others.
+     */
     @Test
     void aKindThatIsSwitchedOffLeavesTheOthersAsTheyWere() {
         for (long seed = 1; seed <= 20; seed++) {
@@ -204,7 +206,9 @@ class NemesisTest {
         assertThat(bitten).isGreaterThan(190);
     }
 
-    /** One strike that never heals for each node outside the core, and none where all are healed. */
+    /**
+     * One strike that never heals for each node outside the core, and none where all are healed.
+     */
     @Test
     void whoIsNotInTheCoreStaysBroken() throws Exception {
         for (long seed = 1; seed <= 5; seed++) {

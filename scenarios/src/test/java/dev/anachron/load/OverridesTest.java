@@ -135,7 +135,9 @@ class OverridesTest {
                 .containsExactly("base", "lease");
     }
 
-    /** Its variants: one with other faults, one with another fault 1, and one without any change. */
+    /**
+     * Its variants: one with other faults, one with another fault 1, and one without any change.
+     */
     private static final String FAULTS = """
             name: faults
             question: Which faults act?

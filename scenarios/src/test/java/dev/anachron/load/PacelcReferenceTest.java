@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class PacelcReferenceTest {
 
-    /** When the clients at c are cut off, and a message from another site takes this long at least. */
+    /**
+     * When the clients at c are cut off, and a message from another site takes this long at least.
+     */
     private static final long CUT_NANOS = SimTime.seconds(12);
 
     private static final long HEALED_NANOS = SimTime.seconds(28);

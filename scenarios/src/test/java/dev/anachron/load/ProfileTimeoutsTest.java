@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A default client is still waiting when a timeout or retry of its request rescues or ends that request. */
+/**
+ * A default client is still waiting when a timeout or retry of its request rescues or ends that
+ * request.
+ */
 class ProfileTimeoutsTest {
     /** The times for which a node keeps a request waiting before it takes the next step for it. */
     private static final List<String> OF_A_REQUEST = List.of(
@@ -30,7 +33,9 @@ class ProfileTimeoutsTest {
             "session-wait",
             "statement");
 
-    /** The times of failure detectors, leases and background work, which run without any request. */
+    /**
+     * The times of failure detectors, leases and background work, which run without any request.
+     */
     private static final List<String> OF_THE_CLUSTER = List.of("""
         anti-entropy closed-lag commit-timeout down-after election-timeout failover-after failover-wait finalize-wait handoff
         heartbeat hint-expiry hint-window joining-at lagging-by lease max-lag max-staleness reconnect-every replay-after retry-failover-after ring-delay

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A scenario and its measured latencies, written again as editors, spreadsheets, web pages and word processors
- * do: each gives the same scenario.
+ * A scenario and its measured latencies, written again as editors, spreadsheets, web pages and word
+ * processors do: each gives the same scenario.
  */
 class SavedByOthersTest {
     private static final String LATENCIES = "1.8ms\n2ms\n41.25ms\n";

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** Validates by the keywords of JSON Schema, draft 7, that the schema of scenarios uses, and refuses all others. */
+/**
+ * Validates by the keywords of JSON Schema, draft 7, that the schema of scenarios uses, and refuses
+ * all others.
+ */
 record SchemaValidator(JsonNode root) {
     /** The paths of the values that break a rule. */
     List<String> errors(JsonNode value) {

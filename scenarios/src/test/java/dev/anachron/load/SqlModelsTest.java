@@ -17,9 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Transactions wait and end as on PostgreSQL and InnoDB. A script gives each transaction's start in milliseconds and its
- * statements. An outcome gives the values that it read and C for a commit, or A for an abort. Where the waiters for a row
- * race on a real server, the first one wins here.
+ * Transactions wait and end as on PostgreSQL and InnoDB. A script gives each transaction's start in
+ * milliseconds and its statements. An outcome gives the values that it read and C for a commit, or
+ * A for an abort. Where the waiters for a row race on a real server, the first one wins here.
  */
 class SqlModelsTest {
     @ParameterizedTest(name = "{0}")

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters, clients and steps that do not go together in a store without a leader, and what is said of them. */
+/**
+ * Clusters, clients and steps that do not go together in a store without a leader, and what is said
+ * of them.
+ */
 class StoreProblemsTest {
 
     private static List<String> problems(String cluster, String client, String step) {

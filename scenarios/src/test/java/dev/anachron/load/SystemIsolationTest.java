@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each isolation level of a system, by the system's own name, keeps what its documentation promises and no more. */
+/**
+ * Each isolation level of a system, by the system's own name, keeps what its documentation promises
+ * and no more.
+ */
 @Tag("long")
 class SystemIsolationTest {
     private static final String YAML = """

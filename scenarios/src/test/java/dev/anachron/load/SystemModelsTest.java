@@ -151,7 +151,9 @@ class SystemModelsTest {
                 .isBetween(SimTime.millis(19_950), SimTime.seconds(21));
     }
 
-    /** A round trip takes 20 ms, and so does replication. The commit wait is twice the uncertainty. */
+    /**
+     * A round trip takes 20 ms, and so does replication. The commit wait is twice the uncertainty.
+     */
     @ParameterizedTest
     @CsvSource({
         "1, 0ms, 42",
@@ -181,7 +183,10 @@ class SystemModelsTest {
                 .isBetween(SimTime.millis(millis - 1), SimTime.millis(millis + 2));
     }
 
-    /** Neither a repeated request, nor a participant's inquiry, nor a new leader cuts the wait of two seconds short. */
+    /**
+     * Neither a repeated request, nor a participant's inquiry, nor a new leader cuts the wait of
+     * two seconds short.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {"", "{ at: 1200ms, crash: leader:s1 }", "{ at: 1200ms, crash: leader:s2 }"})

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/reference/systems.md} is made from the systems' profiles. {@code -Danachron.golden=rewrite}
- * writes it anew.
+ * {@code docs/reference/systems.md} is made from the systems' profiles.
+ * {@code -Danachron.golden=rewrite} writes it anew.
  */
 class SystemsReferenceTest {
 

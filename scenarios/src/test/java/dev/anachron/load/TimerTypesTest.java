@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A scenario that names a timer which is not in a protocol's list is refused, so the list has to be whole. */
+/**
+ * A scenario that names a timer which is not in a protocol's list is refused, so the list has to be
+ * whole.
+ */
 @Tag("long")
 class TimerTypesTest {
     private static final String SMALL = """

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A setting has an effect, or gets a notice or a refusal. In the tables a semicolon ends a line. */
+/**
+ * A setting has an effect, or gets a notice or a refusal. In the tables a semicolon ends a line.
+ */
 class UnusedSettingsTest {
     private static final String VERSIONS =
             "cluster: { protocol: raft, nodes: 3, versions: { new: { settings: { pre-vote: true } } } };";

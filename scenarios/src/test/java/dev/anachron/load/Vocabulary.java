@@ -50,7 +50,10 @@ public final class Vocabulary {
         return profile(system).levels(kind);
     }
 
-    /** The settings that only a system has, and its names of isolation levels, each with its choices. */
+    /**
+     * The settings that only a system has, and its names of isolation levels, each with its
+     * choices.
+     */
     public static Map<String, List<String>> options(String system) {
         SystemProfile profile = profile(system);
         Map<String, List<String>> options = new LinkedHashMap<>();

@@ -11,7 +11,10 @@ import java.util.List;
 public final class AnySlide {
     private AnySlide() {}
 
-    /** A slide with one diagram, or with those of two variants side by side, and with colours of its own. */
+    /**
+     * A slide with one diagram, or with those of two variants side by side, and with colours of its
+     * own.
+     */
     public static Slide of(Report report, String title, List<MessageDiagram> diagrams) {
         DiagramSlide slide = new DiagramSlide(
                 report, diagrams, new DiagramSlide.Wishes(title, List.of(), false, List.of()));

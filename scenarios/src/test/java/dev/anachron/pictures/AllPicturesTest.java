@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What must hold of every picture of the catalogue. A sample has all scenarios of the gallery. {@code -Danachron.only=chaos,pbs} chooses some. */
+/**
+ * What must hold of every picture of the catalogue. A sample has all scenarios of the gallery.
+ * {@code -Danachron.only=chaos,pbs} chooses some.
+ */
 @Tag("long")
 class AllPicturesTest {
     /** Each says what is wrong with a picture. */

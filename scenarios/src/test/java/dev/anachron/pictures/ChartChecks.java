@@ -22,7 +22,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds texts of charts that are cut or overlap, small plots, and numbers that the tables do not have. */
+/**
+ * Finds texts of charts that are cut or overlap, small plots, and numbers that the tables do not
+ * have.
+ */
 final class ChartChecks {
     private static final Pattern MISSING = Pattern.compile(
             "(?:([^:;]+): )?([\\d,]+) of ([\\d,]+) (?:unanswered|refused|aborted)(?:, ([\\d,]+) )?");

@@ -73,7 +73,10 @@ final class DecidingFacts {
         }
     }
 
-    /** By the trace alone: the replicas that a read heard, and those that said what let the node answer. */
+    /**
+     * By the trace alone: the replicas that a read heard, and those that said what let the node
+     * answer.
+     */
     private static Set<NodeId> awaited(MessageDiagram diagram, Operation request, Arrow answer) {
         Trace trace = diagram.judged().run().trace();
         Cards learners = new Cards(

@@ -7,11 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Headings are for people: a bold one is one whole line, without the words of a scenario's file. */
+/**
+ * Headings are for people: a bold one is one whole line, without the words of a scenario's file.
+ */
 final class HeadingChecks {
     private static final double HEADING_SIZE = 19;
 
-    /** A path, two words of the program, and the settings of a client such as "c: routing sticky". */
+    /**
+     * A path, two words of the program, and the settings of a client such as "c: routing sticky".
+     */
     private static final Pattern RAW = Pattern.compile(
             "\\b(cluster|clients|network|faults|script|settings)\\.\\w|\\b(default|variant)\\b"
                     + "|: (consistency|routing|guarantee|sees|workload) ");

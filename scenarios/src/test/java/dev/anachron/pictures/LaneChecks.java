@@ -19,7 +19,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Bars of one colour never name different keys, no key seems to replace another, and no wording cuts a number. */
+/**
+ * Bars of one colour never name different keys, no key seems to replace another, and no wording
+ * cuts a number.
+ */
 final class LaneChecks {
     private static final Pattern CUT_NUMBER = Pattern.compile("\\d…");
 
@@ -63,7 +66,10 @@ final class LaneChecks {
         }
     }
 
-    /** A stripe stands for the key that the legend gives its side, and a whole bar for the keys that its text gives a value. */
+    /**
+     * A stripe stands for the key that the legend gives its side, and a whole bar for the keys that
+     * its text gives a value.
+     */
     private static Map<Role, Set<String>> keysByColour(
             Drawing drawing, List<DiagramPicture> halves) {
         Map<Role, Set<String>> named = new TreeMap<>();

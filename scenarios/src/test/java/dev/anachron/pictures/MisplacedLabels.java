@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The table of the pictures that are too crowded for all their labels. A count may only fall; {@code -Danachron.golden=rewrite} records it. */
+/**
+ * The table of the pictures that are too crowded for all their labels. A count may only fall;
+ * {@code -Danachron.golden=rewrite} records it.
+ */
 final class MisplacedLabels {
     private static final Path TABLE =
             Path.of("src/test/resources/dev/anachron/pictures/misplaced-labels.tsv");

@@ -83,7 +83,9 @@ final class Overprints {
         return wrong;
     }
 
-    /** The labels that interrupt an arrow, and so seem to name it, and those that found no place. */
+    /**
+     * The labels that interrupt an arrow, and so seem to name it, and those that found no place.
+     */
     static List<String> misplaced(Picture picture) {
         Overprints marks = new Overprints(picture);
         List<String> found = new ArrayList<>();

@@ -23,7 +23,8 @@ import java.util.Map;
 /**
  * A slide or a first picture of a scenario.
  *
- * @param name such as {@code slide-1}, {@code slide-1-step-2}, {@code side-by-side} or {@code cure/messages}
+ * @param name such as {@code slide-1}, {@code slide-1-step-2}, {@code side-by-side} or
+ *     {@code cure/messages}
  * @param diagrams its space-time diagrams from left to right; none for other kinds of picture
  * @param step whether it is a step of a reveal, which shows only the beginning of its diagrams
  */

@@ -12,7 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plain scenarios whose numbers could come from the simulator and not from the store, with their right results. */
+/**
+ * Plain scenarios whose numbers could come from the simulator and not from the store, with their
+ * right results.
+ */
 @Tag("long")
 class ArtefactCasesTest {
     @TempDir

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Injects faults whose effect is known, and compares. Every bound follows from the fault, and none from an earlier output. */
+/**
+ * Injects faults whose effect is known, and compares. Every bound follows from the fault, and none
+ * from an earlier output.
+ */
 @Tag("long")
 class CalibrationTest {
     private static final List<String> STORES = List.of(

@@ -43,7 +43,10 @@ record Case(Variant variant) {
                 .toList();
     }
 
-    /** The rows of a table whose columns are separated by bars. A line that begins with # is a comment. */
+    /**
+     * The rows of a table whose columns are separated by bars. A line that begins with # is a
+     * comment.
+     */
     static List<List<String>> rows(String table) {
         return rows(table, "\\|");
     }

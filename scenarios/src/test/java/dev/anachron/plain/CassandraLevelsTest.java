@@ -16,9 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every level of Cassandra keeps its promise, with and without faults, in two regions with three replicas each. */
+/**
+ * Every level of Cassandra keeps its promise, with and without faults, in two regions with three
+ * replicas each.
+ */
 class CassandraLevelsTest {
-    /** The columns: the level; whether its reads overlap its writes; the faults during which it serves the clients in us. */
+    /**
+     * The columns: the level; whether its reads overlap its writes; the faults during which it
+     * serves the clients in us.
+     */
     private static final String LEVELS = """
             ONE          | no  | none crash pause partition region
             TWO          | no  | none crash pause partition region
@@ -61,7 +67,10 @@ class CassandraLevelsTest {
 
     record Trial(List<String> level, List<String> fault, String load, long seed) {}
 
-    /** The loads take turns, so each level and each fault meets all of them. Cassandra has no SERIAL counters. */
+    /**
+     * The loads take turns, so each level and each fault meets all of them. Cassandra has no SERIAL
+     * counters.
+     */
     static List<Trial> trials() {
         List<Trial> trials = new ArrayList<>();
         for (long seed : Case.seeds()) {

@@ -22,8 +22,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Ordinary questions about Cassandra, with the answers that its documentation and source give. */
 class CassandraTest {
     /**
-     * The columns: what the row shows; what is set; the faults; the steps; their results. A step is its time, its node, its
-     * command and perhaps a level other than QUORUM. An unanswered step has the result "info", and a refused one "fail".
+     * The columns: what the row shows; what is set; the faults; the steps; their results. A step is
+     * its time, its node, its command and perhaps a level other than QUORUM. An unanswered step has
+     * the result "info", and a refused one "fail".
      */
     private static final String SCRIPTS = """
             a hint brings the delete | | { at: 2s, for: 60s, crash: n3 } | 1s n1 write: { x: 1 }; 3s n1 delete: x; 85s n3 read: x @ONE | ok ok nil
@@ -161,7 +162,9 @@ class CassandraTest {
         assertThat(judged.verdict("durability").status()).isEqualTo(Verdict.Status.INVALID);
     }
 
-    /** The node goes on from the count on its disk, and the other replicas take that for an old one. */
+    /**
+     * The node goes on from the count on its disk, and the other replicas take that for an old one.
+     */
     @Test
     void aPowerCutOfOneNodeLosesAdditions() throws Exception {
         Judged judged = one(CLUSTER + """

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The sentences beside an answer: what the profile leaves out, and why the question was not tested. */
+/**
+ * The sentences beside an answer: what the profile leaves out, and why the question was not tested.
+ */
 @Tag("long")
 class CaveatsTest {
     @TempDir

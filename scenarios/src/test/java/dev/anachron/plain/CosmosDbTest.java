@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The profile against Microsoft's pages "Consistency levels" and "Reliability in Azure Cosmos DB". */
+/**
+ * The profile against Microsoft's pages "Consistency levels" and "Reliability in Azure Cosmos DB".
+ */
 @Tag("long")
 class CosmosDbTest {
     private static final List<String> LEVELS =
@@ -110,7 +112,10 @@ class CosmosDbTest {
                         : done.latencyNanos() > SimTime.millis(4 * 80));
     }
 
-    /** The write reaches n1 at 1 s and n3 after 80 ms. Its commit reaches n3 after 240 ms, and n1 knows that after 320 ms. */
+    /**
+     * The write reaches n1 at 1 s and n3 after 80 ms. Its commit reaches n3 after 240 ms, and n1
+     * knows that after 320 ms.
+     */
     @ParameterizedTest(name = "{0} reads {2} at {1} ms")
     @CsvSource({
         "ann, 1100, x, 215, 230",
@@ -327,7 +332,10 @@ class CosmosDbTest {
                 .hasMessageContaining(message);
     }
 
-    /** Both clients are in the write region. Session may miss the other client's write, but never its own. */
+    /**
+     * Both clients are in the write region. Session may miss the other client's write, but never
+     * its own.
+     */
     @ParameterizedTest(name = "{0} with {1} regions")
     @CsvSource({
         "Eventual,         1, violated, violated",

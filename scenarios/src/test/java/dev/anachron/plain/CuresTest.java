@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plain scenarios of cures and recoveries. Their expectations come from the textbook or the system's manual. */
+/**
+ * Plain scenarios of cures and recoveries. Their expectations come from the textbook or the
+ * system's manual.
+ */
 @Tag("long")
 class CuresTest {
     static List<Path> cures() throws IOException {

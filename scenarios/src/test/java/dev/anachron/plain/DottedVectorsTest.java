@@ -28,7 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With dotted version vectors, a write replaces only versions that its client has read or written. */
+/**
+ * With dotted version vectors, a write replaces only versions that its client has read or written.
+ */
 @Tag("long")
 class DottedVectorsTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
@@ -91,7 +93,10 @@ class DottedVectorsTest {
         assertThat(values(last(run))).containsExactly(Value.of(1), Value.of(3));
     }
 
-    /** In the partition, n1 stores writes whose clients get no answer. Each of those can leave a gap, and open clients send more. */
+    /**
+     * In the partition, n1 stores writes whose clients get no answer. Each of those can leave a
+     * gap, and open clients send more.
+     */
     @Brief(rows = 1)
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -146,7 +151,9 @@ class DottedVectorsTest {
                 .hasValue(3);
     }
 
-    /** No write is acknowledged for eight seconds, and the writers take turns at one coordinator. */
+    /**
+     * No write is acknowledged for eight seconds, and the writers take turns at one coordinator.
+     */
     @ParameterizedTest(name = "the client waits {0}, the coordinator {1}")
     @CsvSource({"150ms, 5s", "20s, 200ms"})
     void theGapsOfAnOutageCloseAfterIt(String timeout, String requestTimeout) throws Exception {
@@ -202,7 +209,9 @@ class DottedVectorsTest {
                         .covers(run.history().operations().get(0).version()));
     }
 
-    /** Open clients stop one after the other, so that their last writes meet those of the others. */
+    /**
+     * Open clients stop one after the other, so that their last writes meet those of the others.
+     */
     private static String openClient(int number, SplittableRandom random) {
         return ("{ name: c%d, workload: { register: { reads: %d%%, keys: 3 } }, rate: 20/s, arrivals: open,"
                         + " routing: roaming, timeout: 500ms, until: %dms }")

@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** DynamoDB behaves as its developer guide says. */
 class DynamoDbTest {
-    /** A change that the SDK repeats may take effect twice, so only clients that do not repeat are linearizable. */
+    /**
+     * A change that the SDK repeats may take effect twice, so only clients that do not repeat are
+     * linearizable.
+     */
     private static final String LEVELS = """
             MultiRegionConsistency: STRONG, election-timeout: 2s..2500ms | workload: register, consistency: eventual               | durability
             MultiRegionConsistency: STRONG, election-timeout: 2s..2500ms | workload: register, consistency: strong                 | durability

@@ -22,15 +22,16 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Clients that name only their level, in three regions with one node each. The table follows from the definitions of the
- * levels and from the sources of the profiles.
+ * Clients that name only their level, in three regions with one node each. The table follows from
+ * the definitions of the levels and from the sources of the profiles.
  */
 @Tag("long")
 class EveryLevelTest {
     /**
-     * The columns after the levels: reads stay in the region; reads work with a node down; writes do; reads work in a region that
-     * has been cut off for half a minute or longer. "one" holds only beside one node, and "two" in the other two cases.
-     * Systems that need a minute or more to notice a fault have shorter times.
+     * The columns after the levels: reads stay in the region; reads work with a node down; writes
+     * do; reads work in a region that has been cut off for half a minute or longer. "one" holds
+     * only beside one node, and "two" in the other two cases. Systems that need a minute or more to
+     * notice a fault have shorter times.
      */
     private static final String TABLE = """
             protocol: raft           | strong quorum                        | no  | yes | yes | no

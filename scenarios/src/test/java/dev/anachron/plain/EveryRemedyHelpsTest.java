@@ -22,13 +22,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each setting that cures something is off and on in its plainest scenario, at several distances and sizes. */
+/**
+ * Each setting that cures something is off and on in its plainest scenario, at several distances
+ * and sizes.
+ */
 @Tag("long")
 class EveryRemedyHelpsTest {
     /**
-     * The columns: a scenario of {@code remedies.yaml}; what is set without the remedy; what is set with it; a measure or
-     * promise; its bound without the remedy, and with it. A bare key is a setting of the cluster. Times are in milliseconds, and d
-     * is the delay between two nodes.
+     * The columns: a scenario of {@code remedies.yaml}; what is set without the remedy; what is set
+     * with it; a measure or promise; its bound without the remedy, and with it. A bare key is a
+     * setting of the cluster. Times are in milliseconds, and d is the delay between two nodes.
      */
     private static final String REMEDIES = """
             # Raft: the dissertation, sections 4.2.3, 6.2, 6.4, 9.6 and 10.2

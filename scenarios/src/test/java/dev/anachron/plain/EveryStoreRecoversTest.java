@@ -21,16 +21,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Before a fault and again after it, a store answers every request and keeps its leader, and its weak reads are no older than
- * its delays and intervals allow. In between, no read falls behind the state at the start of the fault.
+ * Before a fault and again after it, a store answers every request and keeps its leader, and its
+ * weak reads are no older than its delays and intervals allow. In between, no read falls behind the
+ * state at the start of the fault.
  */
 @Tag("long")
 class EveryStoreRecoversTest {
     /**
-     * The columns after the cluster: its weak level ("-" for none, "bank" for transactions); the interval after which a
-     * healthy replica shows a write at the latest; its longest timeout or interval of repair; its exceptions. Times are in
-     * milliseconds, and come from the defaults of the protocol or from the manuals that the profile cites. Times of minutes
-     * are shortened.
+     * The columns after the cluster: its weak level ("-" for none, "bank" for transactions); the
+     * interval after which a healthy replica shows a write at the latest; its longest timeout or
+     * interval of repair; its exceptions. Times are in milliseconds, and come from the defaults of
+     * the protocol or from the manuals that the profile cites. Times of minutes are shortened.
      */
     private static final String STORES = """
             protocol: raft, nodes: 3                    | eventual    | 50  | 300   | RESTARTS_EMPTY
@@ -81,13 +82,22 @@ class EveryStoreRecoversTest {
     enum Excuse {
         /** Any node coordinates, so faults strike fixed nodes. */
         NO_LEADER,
-        /** As in the papers, the commit index is not saved. A restarted node has applied nothing until it hears a leader. */
+        /**
+         * As in the papers, the commit index is not saved. A restarted node has applied nothing
+         * until it hears a leader.
+         */
         RESTARTS_EMPTY,
-        /** A failover or a merge may discard acknowledged writes. Reads are fresh again after the next write. */
+        /**
+         * A failover or a merge may discard acknowledged writes. Reads are fresh again after the
+         * next write.
+         */
         ROLLS_BACK,
         /** A replica that missed a write is mended by the next write only. */
         NO_REPAIR,
-        /** A coordinator that crashes keeps no hint, so a replica that is down with it misses its last write. */
+        /**
+         * A coordinator that crashes keeps no hint, so a replica that is down with it misses its
+         * last write.
+         */
         HINTS_ONLY,
         /** During a fault, a quorum may consist of nodes that never had the object. */
         STAND_INS
@@ -183,7 +193,10 @@ class EveryStoreRecoversTest {
                     """;
         }
 
-        /** No client writes during the recovery and just after it, so the replicas have to catch up by themselves. */
+        /**
+         * No client writes during the recovery and just after it, so the replicas have to catch up
+         * by themselves.
+         */
         private String registerClients() {
             boolean needsAWrite = has(Excuse.ROLLS_BACK)
                     || has(Excuse.NO_REPAIR)
@@ -277,7 +290,10 @@ class EveryStoreRecoversTest {
                 .toList();
     }
 
-    /** When a later write than the one that a read returned was first acknowledged. A write without an answer may apply at any time. */
+    /**
+     * When a later write than the one that a read returned was first acknowledged. A write without
+     * an answer may apply at any time.
+     */
     private static long overwrittenNanos(Operation read, List<Operation> writes) {
         if (!read.ok() || !(read.command() instanceof Command.Read)) {
             return SimTime.NEVER;

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Profiles against their systems' documents, and against Cassandra 5.0.9 with the defaults of Java driver 4.19.4. */
+/**
+ * Profiles against their systems' documents, and against Cassandra 5.0.9 with the defaults of Java
+ * driver 4.19.4.
+ */
 @Tag("long")
 class EverydayQuestionsTest {
     @ParameterizedTest

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A profile refuses what its model would answer wrongly, and runs the neighbouring cases. An empty last column means that it runs. */
+/**
+ * A profile refuses what its model would answer wrongly, and runs the neighbouring cases. An empty
+ * last column means that it runs.
+ */
 class ExactRefusalsTest {
     private static String scenario(String cluster, String client, @Nullable String faults) {
         return """

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The lines of {@code help validate} do what their comments say, beside the sheet's own writer and reader. */
+/**
+ * The lines of {@code help validate} do what their comments say, beside the sheet's own writer and
+ * reader.
+ */
 @Tag("long")
 class ExampleSheetTest {
     private static String line(String part) {

@@ -69,7 +69,9 @@ class ForwardedRequestsTest {
         assertThat(verdict("read-your-writes", run).status()).isEqualTo(Verdict.Status.VALID);
     }
 
-    /** The leader is dead when the addition leaves n2. Only etcd's member does not tell its client. */
+    /**
+     * The leader is dead when the addition leaves n2. Only etcd's member does not tell its client.
+     */
     @ParameterizedTest
     @CsvSource({"etcd, false", "consul, true", "cockroachdb, true"})
     void aChangeThatWasForwardedToADeadLeaderCountsAtMostOnce(String system, boolean ok)

@@ -10,7 +10,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** HBase's primary needs ZooKeeper and HDFS, and no other region server. */
 class HbaseTest {
-    /** The shares of reads and writes that succeed before the session's timeout, and of all operations after it. */
+    /**
+     * The shares of reads and writes that succeed before the session's timeout, and of all
+     * operations after it.
+     */
     @ParameterizedTest(name = "{0} nodes, {1}")
     @CsvSource(delimiter = '|', textBlock = """
             3 | { at: 5s, crash: backups }                                       | 1 | 1 | 1

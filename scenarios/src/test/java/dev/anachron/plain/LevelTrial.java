@@ -23,7 +23,10 @@ record LevelTrial(String settings, String clients, String promises, String fault
             "{ at: 4s, for: 14s, partition: [[n2, ben], [n1, n3, ann]] }",
             "{ at: 4s, crash: 'region:us' }");
 
-    /** Each row with each fault, for closed and open clients. The columns: settings; keys of both clients; promises. */
+    /**
+     * Each row with each fault, for closed and open clients. The columns: settings; keys of both
+     * clients; promises.
+     */
     static Stream<LevelTrial> all(String levels) {
         return Case.rows(levels).stream()
                 .flatMap(row -> FAULTS.stream()

@@ -15,7 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** MongoDB's read and write concerns behave as its manual says. */
 class MongoDbTest {
 
-    /** The primary n1 is cut off from its secondaries, but not from the client, until another one has been elected. */
+    /**
+     * The primary n1 is cut off from its secondaries, but not from the client, until another one
+     * has been elected.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             write: { x: 2 } | w:1        | local     | true  | 2

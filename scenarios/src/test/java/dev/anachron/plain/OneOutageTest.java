@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Table, expectation, answer, story, picture and result file tell the same outage, and name its kind. */
+/**
+ * Table, expectation, answer, story, picture and result file tell the same outage, and name its
+ * kind.
+ */
 class OneOutageTest {
     @TempDir
     private Path folder;

@@ -107,7 +107,10 @@ class OutageEndsTest {
         assertThat(suffix(run)).isEqualTo("(writes)");
     }
 
-    /** A request that was lost just before a partition heals still waits for its timeout of a second. */
+    /**
+     * A request that was lost just before a partition heals still waits for its timeout of a
+     * second.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         the only replica     | nodes: 6, settings: { replicas: 1 } | arrivals: open                   | { at: 2s, crash: n4 }                              | 9000 | 10000 | (some keys)

@@ -15,7 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each range follows from the fault, with room for a timeout and a pause of the client. It holds for closed and open clients. */
+/**
+ * Each range follows from the fault, with room for a timeout and a pause of the client. It holds
+ * for closed and open clients.
+ */
 class OutageLengthsTest {
     private static Dossier run(
             String cluster, String client, String faults, String more, String arrivals, long seed)

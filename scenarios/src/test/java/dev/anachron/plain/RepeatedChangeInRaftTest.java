@@ -9,7 +9,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RepeatedChangeInRaftTest {
-    /** The second copy arrives after the first was executed (n1->c), or while it waits for its commit (n2->n1). */
+    /**
+     * The second copy arrives after the first was executed (n1->c), or while it waits for its
+     * commit (n2->n1).
+     */
     @ParameterizedTest
     @CsvSource({
         "'deduplicate: true',   n1->c,  1",

@@ -182,7 +182,10 @@ class RetransmissionTest {
                 .isSubsetOf(0L, 2L, 6L, 14L, 30L, 62L);
     }
 
-    /** If each waiting message could be lost again when its turn comes, the queue would grow without end. */
+    /**
+     * If each waiting message could be lost again when its turn comes, the queue would grow without
+     * end.
+     */
     @Test
     void lossesAreRepairedSideBySide() throws Exception {
         Run run = run(
@@ -231,7 +234,10 @@ class RetransmissionTest {
                 .matches(ids -> !ids.equals(ids.stream().sorted().toList()));
     }
 
-    /** The loss has left a gap when the second fault begins. Only its repair would let the waiting messages through. */
+    /**
+     * The loss has left a gap when the second fault begins. Only its repair would let the waiting
+     * messages through.
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Without {@code retry}, silence alone never sends a second copy to a node, and every lost request is still repeated. */
+/**
+ * Without {@code retry}, silence alone never sends a second copy to a node, and every lost request
+ * is still repeated.
+ */
 class RetriesTest {
     private static final Predicate<Operation> OK = one -> one.outcome() == Outcome.OK;
     private static final String READS = "workload: { register: { reads: 100% } }";

@@ -20,11 +20,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ordinary questions about Riak and CouchDB, with the answers that their documentation and source give. */
+/**
+ * Ordinary questions about Riak and CouchDB, with the answers that their documentation and source
+ * give.
+ */
 class RiakAndCouchDbTest {
     /**
-     * The columns: what the row shows; the cluster; the faults; one client's steps, each with its time and node; their results.
-     * Rows about the sides of a partition shorten the time after which it is noticed.
+     * The columns: what the row shows; the cluster; the faults; one client's steps, each with its
+     * time and node; their results. Rows about the sides of a partition shorten the time after
+     * which it is noticed.
      */
     private static final String SCRIPTS = """
             blind writes | riak, nodes: 3 | | 1s n1 write: { x: 1 }; 2s n1 write: { x: 2 }; 3s n2 write: { x: 3 }; 4s n3 read: x | ok ok ok 1/2/3
@@ -143,7 +147,10 @@ class RiakAndCouchDbTest {
                 .isEqualTo(stale);
     }
 
-    /** The faults strike two of three nodes at 2 s. The last column is the second in which a waiting write is answered. */
+    /**
+     * The faults strike two of three nodes at 2 s. The last column is the second in which a waiting
+     * write is answered.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         { at: 2s, crash: [n2, n3] }                                                   | 3

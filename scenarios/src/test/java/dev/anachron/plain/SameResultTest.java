@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Results do not depend on things that should not matter. {@code LawsTest} tests that on generated scenarios. */
+/**
+ * Results do not depend on things that should not matter. {@code LawsTest} tests that on generated
+ * scenarios.
+ */
 class SameResultTest {
     private static final String RANDOM_CRASH = """
         duration: 4s

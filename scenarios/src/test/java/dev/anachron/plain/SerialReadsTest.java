@@ -38,7 +38,10 @@ class SerialReadsTest {
                 """.formatted(cluster, latency, readers, writer));
     }
 
-    /** Only n1 has accepted bob's write. Some readers' rounds find it, while other readers peek at n2 and n3. */
+    /**
+     * Only n1 has accepted bob's write. Some readers' rounds find it, while other readers peek at
+     * n2 and n3.
+     */
     @Test
     void rivalReadersDoNotLetAWriteAppearLate() throws Exception {
         assertMet(40, """

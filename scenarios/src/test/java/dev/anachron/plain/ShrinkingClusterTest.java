@@ -8,7 +8,10 @@ import dev.anachron.history.Outcome;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Five servers become three during a partition, so that each side is a majority of one configuration. */
+/**
+ * Five servers become three during a partition, so that each side is a majority of one
+ * configuration.
+ */
 class ShrinkingClusterTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The clients of DynamoDB, etcd, Cassandra and HBase wait, repeat and choose nodes as their vendors' drivers do. */
+/**
+ * The clients of DynamoDB, etcd, Cassandra and HBase wait, repeat and choose nodes as their
+ * vendors' drivers do.
+ */
 class VendorDriversTest {
     private static Case one(String yaml, String... sets) throws Exception {
         return Case.all(yaml, sets).get(0);
@@ -37,7 +40,9 @@ class VendorDriversTest {
         assertThat(verdict("linearizable", run).status()).isEqualTo(Verdict.Status.VALID);
     }
 
-    /** The first write meets the first election. A write through another region would take 580 ms. */
+    /**
+     * The first write meets the first election. A write through another region would take 580 ms.
+     */
     @Test
     void aRejectionAtTheStartSendsNoClientToAnotherRegion() throws Exception {
         Run run = one("""
@@ -51,7 +56,10 @@ class VendorDriversTest {
                 .allMatch(one -> one.returnedNanos() - one.invokedNanos() < 200 * SimTime.MILLI);
     }
 
-    /** The leader n1 has committed the addition at 1.03 s, and n2 would pass its answer on at 1.05 s. */
+    /**
+     * The leader n1 has committed the addition at 1.03 s, and n2 would pass its answer on at
+     * 1.05 s.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             timeout: 60s                 | pause: n2, for: 5s  | OK   | 1
@@ -76,7 +84,10 @@ class VendorDriversTest {
         assertThat(all.get(1).value().text()).isEqualTo(sum);
     }
 
-    /** With a paused follower, etcd 3.4.16 and jetcd's round robin answered 66 % of the reads and 67 % of the writes. */
+    /**
+     * With a paused follower, etcd 3.4.16 and jetcd's round robin answered 66 % of the reads and
+     * 67 % of the writes.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             3 | rate: 50/s                            | pause: follower                | 0.60 | 0.73

@@ -20,12 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Without faults, no profile violates what its vendor promises, however far away its clients are. */
+/**
+ * Without faults, no profile violates what its vendor promises, however far away its clients are.
+ */
 @Tag("long")
 class VendorPromisesTest {
     /**
-     * The columns: system; settings; level of the clients; workloads; promises. A comment names the source of the rows below it;
-     * the profiles have the addresses. A promise that a vendor makes only while nothing fails counts, too.
+     * The columns: system; settings; level of the clients; workloads; promises. A comment names the
+     * source of the rows below it; the profiles have the addresses. A promise that a vendor makes
+     * only while nothing fails counts, too.
      */
     private static final String PROMISES = """
             # Architecture, Dynamo: a read sees a write if R + W > RF. Read repair: quorum reads are monotonic.
@@ -114,11 +117,17 @@ class VendorPromisesTest {
     /** It has deliberate bugs, and no vendor. */
     private static final String WITHOUT_PROMISES = "lab-store";
 
-    /** Each trial draws the one-way distance of its clients from one of these ranges, in milliseconds. */
+    /**
+     * Each trial draws the one-way distance of its clients from one of these ranges, in
+     * milliseconds.
+     */
     private static final int[][] DISTANCES = {{1, 1}, {2, 299}, {300, 300}};
 
     record Trial(List<String> row, String workload, String pace, long millis, long seed) {
-        /** One client is near, so that it overtakes the distant ones. The seed decides whether the nodes are close, too. */
+        /**
+         * One client is near, so that it overtakes the distant ones. The seed decides whether the
+         * nodes are close, too.
+         */
         String yaml() {
             String system = row.get(0);
             boolean single = row.get(1).startsWith("isolation") && system.endsWith("sql");

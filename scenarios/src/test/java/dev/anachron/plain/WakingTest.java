@@ -109,7 +109,10 @@ class WakingTest {
         return bySender.values();
     }
 
-    /** For each waking of n1, whether each input that had waited for it is a timer, in the order of handling. */
+    /**
+     * For each waking of n1, whether each input that had waited for it is a timer, in the order of
+     * handling.
+     */
     private static List<List<Boolean>> waitedWith(Run run) {
         List<List<Boolean>> wakings = new ArrayList<>();
         long wokeNanos = 0;

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Ordinary questions to {@code system: zookeeper} and {@code system: lab-store}, with the real answers. */
+/**
+ * Ordinary questions to {@code system: zookeeper} and {@code system: lab-store}, with the real
+ * answers.
+ */
 class ZooKeeperTest {
     private static Run run(String yaml, long seed) throws Exception {
         return Case.all(yaml).get(0).run(seed);

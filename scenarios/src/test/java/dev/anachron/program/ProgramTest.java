@@ -77,7 +77,9 @@ class ProgramTest {
             read line
             """;
 
-    /** Only for tests that wait for this limit: on a busy machine any other could reach it first. */
+    /**
+     * Only for tests that wait for this limit: on a busy machine any other could reach it first.
+     */
     private static final Duration SHORT = Duration.ofSeconds(2);
 
     @TempDir

@@ -53,14 +53,19 @@ final class AnswerNumbers {
         }
     }
 
-    /** The story of a single run gives the cause. Its moments are in no table, and the tests of stories check them. */
+    /**
+     * The story of a single run gives the cause. Its moments are in no table, and the tests of
+     * stories check them.
+     */
     private boolean isCause(String sentence) {
         return recount.runs(variant).size() == 1
                 && variant.equals(worded.getFirst())
                 && !OF_TABLES.matcher(sentence).find();
     }
 
-    /** A read can lack only lost writes if it is stale, and a lost write of its key came before it. */
+    /**
+     * A read can lack only lost writes if it is stale, and a lost write of its key came before it.
+     */
     private long staleAfterLosses() {
         Dossier run = recount.runs(variant).getFirst().dossier();
         return Staleness.measured(run, "").stream()

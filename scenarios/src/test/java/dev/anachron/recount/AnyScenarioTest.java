@@ -37,7 +37,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever the workload and the faults, each request is in one row, and a story tells the outage of the table. {@code -Danachron.tables=1000} tries more generated scenarios. */
+/**
+ * Whatever the workload and the faults, each request is in one row, and a story tells the outage of
+ * the table. {@code -Danachron.tables=1000} tries more generated scenarios.
+ */
 @Tag("long")
 class AnyScenarioTest {
     static LongStream numbers() {

@@ -11,7 +11,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
- * A scenario that compares two variants and a control. Its faults have fixed times, so its phases are known without a run.
+ * A scenario that compares two variants and a control. Its faults have fixed times, so its phases
+ * are known without a run.
  *
  * @param faults in the order of time; they do not overlap
  */

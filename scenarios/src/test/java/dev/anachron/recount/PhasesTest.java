@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each fault has its phase, and a variant without faults is a control, whichever part of the scenario runs. */
+/**
+ * Each fault has its phase, and a variant without faults is a control, whichever part of the
+ * scenario runs.
+ */
 class PhasesTest {
     private static final String CLUSTER = """
             name: e

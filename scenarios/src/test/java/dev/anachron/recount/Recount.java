@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the runs of a comparison came to, counted request by request. It uses nothing of the package {@code comparison}. Single
- * verdicts, stale reads and outages are the checkers', which the judges of the package {@code generated} recount.
+ * What the runs of a comparison came to, counted request by request. It uses nothing of the package
+ * {@code comparison}. Single verdicts, stale reads and outages are the checkers', which the judges
+ * of the package {@code generated} recount.
  */
 final class Recount {
     record RowKey(String variant, String clients, String phase) {}

@@ -34,7 +34,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every cell of both tables and every number of the answer. {@code -Danachron.tables=200} tries more generated scenarios. */
+/**
+ * Every cell of both tables and every number of the answer. {@code -Danachron.tables=200} tries
+ * more generated scenarios.
+ */
 @Tag("long")
 class RecountTest {
     private static final int SCENARIOS = Integer.getInteger("anachron.tables", 8);

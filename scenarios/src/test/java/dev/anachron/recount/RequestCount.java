@@ -63,7 +63,9 @@ final class RequestCount {
         }
     }
 
-    /** The texts that are right in a column; there are several only if percentiles are not exact. */
+    /**
+     * The texts that are right in a column; there are several only if percentiles are not exact.
+     */
     List<String> cell(String column) {
         List<Wait> waits = column.startsWith("write") ? writes : reads;
         return switch (column) {

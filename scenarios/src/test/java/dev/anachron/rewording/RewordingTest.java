@@ -30,13 +30,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** No code reads a sentence: with other labels, verdicts, numbers and the shapes in pictures stay the same. */
+/**
+ * No code reads a sentence: with other labels, verdicts, numbers and the shapes in pictures stay
+ * the same.
+ */
 @Tag("long")
 class RewordingTest {
     private static final Pattern TEXT = Pattern.compile(
             "<(text|title|desc)[ >].*?</\\1>| aria-label=\"[^\"]*\"", Pattern.DOTALL);
 
-    /** In the last row no node accepts or decides anything, so only the role of a proposer makes termination tested. */
+    /**
+     * In the last row no node accepts or decides anything, so only the role of a proposer makes
+     * termination tested.
+     */
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
         gc-pause-lock      | no-fencing               |

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each row of a table is a piece of a library, and what it gives when it runs rewritten in a node. */
+/**
+ * Each row of a table is a piece of a library, and what it gives when it runs rewritten in a node.
+ */
 @Tag("long")
 class RewritingTest {
     private static final String LIBRARY = """
@@ -108,7 +110,9 @@ class RewritingTest {
         }
     }
 
-    /** A row is an expression or statements with a semicolon, then {@code =>} and what is expected. */
+    /**
+     * A row is an expression or statements with a semicolon, then {@code =>} and what is expected.
+     */
     private Stream<DynamicTest> table(String rows, BiConsumer<Piece, String> check)
             throws Exception {
         List<String[]> cells = rows.lines().map(row -> row.split(" +=> ")).toList();

@@ -26,7 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientJudgementTest {
-    /** Each operation is: kind, value, millisecond of its call, and that of its answer or ? for none. */
+    /**
+     * Each operation is: kind, value, millisecond of its call, and that of its answer or ? for
+     * none.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             write 1 0 1, write 2 2 3, read 1 8 9                | 1   | 5   | NaN

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An answer leaves out neither the harm of another variant, nor a price, nor the count and cause of its own harm. */
+/**
+ * An answer leaves out neither the harm of another variant, nor a price, nor the count and cause of
+ * its own harm.
+ */
 class CompleteAnswersTest {
     private static final Path OWN = Path.of("src/test/resources/dev/anachron/answers");
 

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Texts, sets and lists grow as long as a run lasts, but their words in traces and pages do not. */
+/**
+ * Texts, sets and lists grow as long as a run lasts, but their words in traces and pages do not.
+ */
 class GrowingValuesTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int LONGEST = 1100;

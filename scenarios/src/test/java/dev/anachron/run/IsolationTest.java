@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A database with transactions keeps the isolation level that it is set to, and the next stronger one breaks. */
+/**
+ * A database with transactions keeps the isolation level that it is set to, and the next stronger
+ * one breaks.
+ */
 @Tag("long")
 class IsolationTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 3);

@@ -85,7 +85,10 @@ class JudgementTest {
                 .satisfies(one -> assertThat(one.measured()).isEqualTo(measured));
     }
 
-    /** Readers see seconds from one second on, and never a number that looks like the bound that it missed. */
+    /**
+     * Readers see seconds from one second on, and never a number that looks like the bound that it
+     * missed.
+     */
     @ParameterizedTest(name = "{0} below {1}: {2}")
     @CsvSource({
         "half, 1, 0.5ms",

@@ -36,9 +36,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Known liars: for each promise to clients a run of one of the stores that breaks exactly that one, and its checker
- * says so. What implies the promise is violated with it; whatever else clients are promised holds, and was put to the
- * test. {@code -Danachron.seeds=50} asks so many seeds beside the scenario's own.
+ * Known liars: for each promise to clients a run of one of the stores that breaks exactly that one,
+ * and its checker says so. What implies the promise is violated with it; whatever else clients are
+ * promised holds, and was put to the test. {@code -Danachron.seeds=50} asks so many seeds beside
+ * the scenario's own.
  */
 @Tag("long")
 class LiarsTest {
@@ -48,7 +49,10 @@ class LiarsTest {
     /** Whose seed was chosen: locks are asked for at moments that chance draws. */
     private static final String LOCKS = "gc-pause-lock";
 
-    /** What clients are promised beside the models. Those about logs and elections are rules for stores. */
+    /**
+     * What clients are promised beside the models. Those about logs and elections are rules for
+     * stores.
+     */
     private static final List<String> BESIDE_MODELS =
             List.of("durability", "mutual-exclusion", "token-order");
 
@@ -101,7 +105,10 @@ class LiarsTest {
         }
     }
 
-    /** Where nobody has a lock, or a late token, nothing is said of locks; a lock's storage is no register. */
+    /**
+     * Where nobody has a lock, or a late token, nothing is said of locks; a lock's storage is no
+     * register.
+     */
     private static List<String> untested(Liar liar) {
         return liar.scenario().equals(LOCKS)
                 ? promises().filter(name -> !liar.breaks().contains(name)).toList()

@@ -20,8 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The runs whose cost is most apt to grow faster than their duration. Each limit is about twice today's allocation, which
- * does not depend on the machine's speed. A scan for each operation takes many times as much.
+ * The runs whose cost is most apt to grow faster than their duration. Each limit is about twice
+ * today's allocation, which does not depend on the machine's speed. A scan for each operation takes
+ * many times as much.
  */
 @Tag("long")
 class LongRunsTest {

@@ -22,10 +22,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Scenarios {@code pbs} and {@code pbs-replicas} over many seeds. They have up to 100,000 probes a variant, and
- * their bands are as wide as chance makes them for so many. Here each seed has a few thousand, and the band of
- * each expectation follows from their number; all seeds together have more than one run of the scenario, and
- * there the bands are the scenario's own. {@code -Danachron.seeds=200} tries so many.
+ * Scenarios {@code pbs} and {@code pbs-replicas} over many seeds. They have up to 100,000 probes a
+ * variant, and their bands are as wide as chance makes them for so many. Here each seed has a few
+ * thousand, and the band of each expectation follows from their number; all seeds together have
+ * more than one run of the scenario, and there the bands are the scenario's own.
+ * {@code -Danachron.seeds=200} tries so many.
  */
 @Tag("long")
 class ManyProbesTest {
@@ -37,7 +38,10 @@ class ManyProbesTest {
     /** So many standard deviations off is a share by chance once in 150,000 times. */
     private static final double DEVIATIONS = 4.5;
 
-    /** Of 4,000 probes 4 are beyond the tail's quantile; more than 16 are by chance once in a million times. */
+    /**
+     * Of 4,000 probes 4 are beyond the tail's quantile; more than 16 are by chance once in a
+     * million times.
+     */
     private static final double RANKS = 12.0 / PROBES;
 
     static List<Variant> variants() throws Exception {
@@ -82,7 +86,10 @@ class ManyProbesTest {
         private final Expectation expectation;
         private final double low;
         private final double high;
-        /** Of shares: how many are fresh, or are not above the least and the greatest that is allowed. */
+        /**
+         * Of shares: how many are fresh, or are not above the least and the greatest that is
+         * allowed.
+         */
         private double fresh;
 
         private double upToLow;
@@ -109,7 +116,9 @@ class ManyProbesTest {
             return expectation.subject().key().startsWith("fresh-at");
         }
 
-        /** The quantile is within the band when not too many are below it, and enough up to its end. */
+        /**
+         * The quantile is within the band when not too many are below it, and enough up to its end.
+         */
         boolean isMet() {
             return isShare()
                     ? low <= fresh && fresh <= high

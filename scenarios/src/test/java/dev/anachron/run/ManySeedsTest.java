@@ -32,8 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What a scenario says is no accident of its seed: each expectation holds for every seed, or, where it says
- * {@code sometimes}, for some. By default two seeds are tried; {@code -Danachron.seeds=200} tries so many.
+ * What a scenario says is no accident of its seed: each expectation holds for every seed, or, where
+ * it says {@code sometimes}, for some. By default two seeds are tried; {@code -Danachron.seeds=200}
+ * tries so many.
  */
 @Tag("long")
 class ManySeedsTest {
@@ -50,7 +51,9 @@ class ManySeedsTest {
 
     private static final long ENOUGH_FOR_LONG = 20;
 
-    /** Those on Raft's rules and on locks show one schedule each, which their seed was chosen for. */
+    /**
+     * Those on Raft's rules and on locks show one schedule each, which their seed was chosen for.
+     */
     private static final List<String> FAMILIES = List.of(
             "clocks", "consistency", "paxos", "pbft", "primary-backup", "quorum", "session", "zab");
 

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A generated answer gives the result and then its cause, and the terminal tells the same story. */
+/**
+ * A generated answer gives the result and then its cause, and the terminal tells the same story.
+ */
 @Tag("long")
 class ResultThenCauseTest {
     @TempDir

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Every protocol that keeps objects can be divided, and keeps its promises in each shard, whether clients
- * find the shards or a router does.
+ * Every protocol that keeps objects can be divided, and keeps its promises in each shard, whether
+ * clients find the shards or a router does.
  */
 class ShardedStoresTest {
     private static final String YAML = """
@@ -36,7 +36,10 @@ class ShardedStoresTest {
     private static final String ROUTED = YAML.replace("shards: 2", "shards: 2, routers: [r1]")
             + "  - { at: 3s, for: 200ms, crash: r1 }\n";
 
-    /** A deposed primary answers reads for a moment after a partition, and an open client would meet that. */
+    /**
+     * A deposed primary answers reads for a moment after a partition, and an open client would meet
+     * that.
+     */
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
         raft           | {}                                     | arrivals: open

@@ -26,8 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Of a run more is known than of a history: the order in which the store put changes. That may show a breach which
- * clients could not see; it never explains away one that they could, such as an addition that was lost.
+ * Of a run more is known than of a history: the order in which the store put changes. That may show
+ * a breach which clients could not see; it never explains away one that they could, such as an
+ * addition that was lost.
  */
 class ToldAloneTest {
     /** Promises about the versions that a client sees, whatever has been lost from these. */

@@ -108,7 +108,10 @@ class TriggersTest {
         assertThatThrownBy(() -> raft("[{ " + fault + " }]").load()).hasMessageContaining(message);
     }
 
-    /** The first copy of the write is refused. The second one is late, and reaches the node when it leads. */
+    /**
+     * The first copy of the write is refused. The second one is late, and reaches the node when it
+     * leads.
+     */
     @ParameterizedTest(name = "a copy after {0}: {1}")
     @CsvSource({"1ms, FAIL", "500ms, INFO"})
     void aRefusedChangeHasFailedOnlyIfItsCopyWasRefusedToo(String later, Outcome outcome) {
@@ -164,7 +167,10 @@ class TriggersTest {
         assertThat(run(draft, 1).history().operation(1).outcome()).isEqualTo(Outcome.OK);
     }
 
-    /** The first node is created late, through n1, when c1 has looked for it at n2 and asks for another. */
+    /**
+     * The first node is created late, through n1, when c1 has looked for it at n2 and asks for
+     * another.
+     */
     @Test
     void aClientDoesNotWaitForANodeThatItHadGivenUp() {
         EditableScenario draft = EditableScenario.of("""

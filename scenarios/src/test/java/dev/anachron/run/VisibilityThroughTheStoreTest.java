@@ -30,7 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scenario {@code pbs}: the store on its network against the model by itself, and against closed forms. */
+/**
+ * Scenario {@code pbs}: the store on its network against the model by itself, and against closed
+ * forms.
+ */
 @Tag("long")
 class VisibilityThroughTheStoreTest {
     private static final int MODELLED = 200_000;
@@ -79,7 +82,10 @@ class VisibilityThroughTheStoreTest {
                 List.of());
     }
 
-    /** What the scenario demands is what the model says: nobody has to believe the numbers in the file. */
+    /**
+     * What the scenario demands is what the model says: nobody has to believe the numbers in the
+     * file.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {"lnkd-ssd", "lnkd-disk", "ymmr", "ymmr-3.35", "wan", "exp-4", "exp-0.1"})
@@ -134,7 +140,10 @@ class VisibilityThroughTheStoreTest {
         return place < 0 ? -1 - place : place;
     }
 
-    /** The way from legs of messages to the time of freshness is right: each read came out as it says. */
+    /**
+     * The way from legs of messages to the time of freshness is right: each read came out as it
+     * says.
+     */
     @Test
     void everyReadWasFreshExactlyWhenItsMessagesSaySo() throws Exception {
         for (String model : List.of("lnkd-disk", "wan")) {

@@ -7,10 +7,10 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * The model of Bailis and others (2012, sections 4.1 and 5.1) by itself, without a store: for each replica
- * the four times W, A, R and S are drawn. The write is acknowledged at the W-th smallest W + A; the first R
- * answers are those with the smallest R + S; a read t after the acknowledgement sees the write if at one
- * of these its R is late enough. Everything in nanoseconds, sorted.
+ * The model of Bailis and others (2012, sections 4.1 and 5.1) by itself, without a store: for each
+ * replica the four times W, A, R and S are drawn. The write is acknowledged at the W-th smallest
+ * W + A; the first R answers are those with the smallest R + S; a read t after the acknowledgement
+ * sees the write if at one of these its R is late enough. Everything in nanoseconds, sorted.
  */
 final class Wars {
     /** From which t on a read would have been fresh. */
@@ -27,8 +27,8 @@ final class Wars {
     }
 
     /**
-     * How many replicas there are, how many answer a read, how many acknowledge a write, and how much
-     * longer a message takes to all but one of them, drawn for each operation.
+     * How many replicas there are, how many answer a read, how many acknowledge a write, and how
+     * much longer a message takes to all but one of them, drawn for each operation.
      */
     record Rule(int replicas, int reading, int writing, long remoteNanos) {}
 

@@ -27,10 +27,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The verdict on durability against what replicas and disks have. Clients write each object once, under random crashes,
- * cuts and power cuts. Then the same run goes on: the faults end, every node starts again, and after a quiet time the
- * copies are read. What is in none of them was lost. The verdict is compared for the long run and for the short one,
- * which ends while nodes are down and only their disks can tell. {@code -Danachron.seeds=40} tries so many seeds.
+ * The verdict on durability against what replicas and disks have. Clients write each object once,
+ * under random crashes, cuts and power cuts. Then the same run goes on: the faults end, every node
+ * starts again, and after a quiet time the copies are read. What is in none of them was lost. The
+ * verdict is compared for the long run and for the short one, which ends while nodes are down and
+ * only their disks can tell. {@code -Danachron.seeds=40} tries so many seeds.
  */
 class WhatIsLeftTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 6);
@@ -82,7 +83,10 @@ class WhatIsLeftTest {
         }
     }
 
-    /** Whether nodes that lacked something could decide without those that had it: only the rest of the run tells. */
+    /**
+     * Whether nodes that lacked something could decide without those that had it: only the rest of
+     * the run tells.
+     */
     private static boolean wasDecidedLater(Run run) {
         return Stream.of(Promise.LEADER_COMPLETENESS, Promise.STATE_MACHINE_SAFETY)
                 .anyMatch(rule -> Judgement.verdict(rule, run).status() == Status.INVALID);
@@ -107,7 +111,10 @@ class WhatIsLeftTest {
     }
 
     private record Plan(String protocol, int nodes, String settings, long seed) {
-        /** Of each copy that has a reader; where only all replicas together answer, one reads for all. */
+        /**
+         * Of each copy that has a reader; where only all replicas together answer, one reads for
+         * all.
+         */
         List<String> readers() {
             String level = switch (protocol) {
                 case "quorum" -> "all";

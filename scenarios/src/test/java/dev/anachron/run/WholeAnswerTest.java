@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The end of a run names the deciding setting, covers a question of unknown subject, and suggests a next step. */
+/**
+ * The end of a run names the deciding setting, covers a question of unknown subject, and suggests a
+ * next step.
+ */
 class WholeAnswerTest {
     private static final String CUT_OFF = """
         question: What happens?

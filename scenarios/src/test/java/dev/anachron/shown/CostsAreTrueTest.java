@@ -8,7 +8,10 @@ import dev.anachron.audit.CureAuditor;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Audits the costs of cures. The scenario generator draws no variants, so these pairs are drawn here. */
+/**
+ * Audits the costs of cures. The scenario generator draws no variants, so these pairs are drawn
+ * here.
+ */
 class CostsAreTrueTest {
 
     @Test

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A slide names the quorums whose arrows it hides, the winner of an election, and the price of a cure. */
+/**
+ * A slide names the quorums whose arrows it hides, the winner of an election, and the price of a
+ * cure.
+ */
 @Tag("long")
 class DecidingFactsTest {
     /** n4 and n5 are the nearest to n1. */

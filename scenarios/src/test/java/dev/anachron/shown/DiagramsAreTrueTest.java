@@ -66,7 +66,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares space-time diagrams with their traces; {@code AllPicturesTest} hands it those of the catalogue. {@code -Danachron.diagrams=300} tries more generated scenarios. */
+/**
+ * Compares space-time diagrams with their traces; {@code AllPicturesTest} hands it those of the
+ * catalogue. {@code -Danachron.diagrams=300} tries more generated scenarios.
+ */
 @Tag("long")
 public class DiagramsAreTrueTest {
     private static final double HALF = 552;
@@ -164,7 +167,10 @@ public class DiagramsAreTrueTest {
             }
         }
 
-        /** The proof is whole: each request of the evidence is drawn, and so is the rival of a write under a lock. */
+        /**
+         * The proof is whole: each request of the evidence is drawn, and so is the rival of a write
+         * under a lock.
+         */
         void proof(Judged.Finding finding) {
             Judged judged = diagram.judged();
             Violation violation = new Proof(judged, finding).violation();
@@ -233,7 +239,10 @@ public class DiagramsAreTrueTest {
             return event instanceof Dropped lost ? lost.id() : -1;
         }
 
-        /** The lines lead from the sender's lane to the receiver's, and their ends are in the order of time. */
+        /**
+         * The lines lead from the sender's lane to the receiver's, and their ends are in the order
+         * of time.
+         */
         void lines() {
             List<Arrow> arrows = diagram.exchanges().stream()
                     .flatMap(one -> one.arrows().stream())
@@ -331,7 +340,10 @@ public class DiagramsAreTrueTest {
                     : whole.startsWith(shown.substring(0, cut).strip());
         }
 
-        /** A bar is true when it begins, in its middle, at its end, and whenever an arrow begins or ends. */
+        /**
+         * A bar is true when it begins, in its middle, at its end, and whenever an arrow begins or
+         * ends.
+         */
         void bars() {
             DiagramPicture picture = new DiagramPicture(diagram);
             TreeSet<Long> moments = new TreeSet<>(List.of(diagram.time().toNanos()));
@@ -367,7 +379,10 @@ public class DiagramsAreTrueTest {
             }
         }
 
-        /** The page of a long run has the states of only some stretches, so the truth needs another look. */
+        /**
+         * The page of a long run has the states of only some stretches, so the truth needs another
+         * look.
+         */
         private static Run watched(Judged judged, long untilNanos) {
             return judged.run().states().covers(new Interval(0, untilNanos))
                     ? judged.run()
@@ -375,7 +390,10 @@ public class DiagramsAreTrueTest {
                             judged.run(), judged.variant().setup(), any -> true, untilNanos);
         }
 
-        /** Different values have different labels, a bar that loses one has words, and a new one has an arrow or a note. */
+        /**
+         * Different values have different labels, a bar that loses one has words, and a new one has
+         * an arrow or a note.
+         */
         void changes() {
             DiagramPicture picture = new DiagramPicture(diagram);
             Map<String, List<String>> meanings = new TreeMap<>();
@@ -516,7 +534,10 @@ public class DiagramsAreTrueTest {
             }
         }
 
-        /** What is missing is said, and a diagram stays too large only if all its nodes took part in the decision. */
+        /**
+         * What is missing is said, and a diagram stays too large only if all its nodes took part in
+         * the decision.
+         */
         void omissions(List<Cause> causes) {
             MessageDiagram whole =
                     MessageDiagram.within(Integer.MAX_VALUE, diagram.judged(), causes, causes);

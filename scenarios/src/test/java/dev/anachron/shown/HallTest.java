@@ -26,7 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What makes a diagram fit for a lecture hall: large type, steady colours and places, and steps that hide the answer. */
+/**
+ * What makes a diagram fit for a lecture hall: large type, steady colours and places, and steps
+ * that hide the answer.
+ */
 @Tag("long")
 class HallTest {
     private static final String REVEAL = "reveal: true";

@@ -171,7 +171,10 @@ class PicturesAreTrueTest {
                 .collect(Collectors.toMap(Delivered::id, Delivered::atNanos, Math::min));
     }
 
-    /** The height of each name at the left edge. A client's name also stands beside the strip, which is above the lanes. */
+    /**
+     * The height of each name at the left edge. A client's name also stands beside the strip, which
+     * is above the lanes.
+     */
     private static Map<String, Double> lanes(Drawing picture) {
         return picture.texts().stream()
                 .filter(text ->

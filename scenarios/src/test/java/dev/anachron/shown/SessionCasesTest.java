@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs whose session guarantees the versions alone would get wrong. Each file says in its first line what is right. */
+/**
+ * Runs whose session guarantees the versions alone would get wrong. Each file says in its first
+ * line what is right.
+ */
 class SessionCasesTest {
     private static Verdict verdict(Judged judged, String promise) {
         return Findings.named(judged, SubjectNames.parse(promise)).orElseThrow().verdict();

@@ -273,7 +273,9 @@ class StagedElectionTest {
                 .doesNotContain("(a)");
     }
 
-    /** Section 5.4.1: the later last term is more up to date, and with equal terms the longer log. */
+    /**
+     * Section 5.4.1: the later last term is more up to date, and with equal terms the longer log.
+     */
     @Test
     void eachVoteFollowsThePaper() throws Exception {
         Random random = new Random(1);

@@ -205,7 +205,9 @@ final class StepChecks {
         return wrong;
     }
 
-    /** Whether it is a first message of a client or candidate whose request or election has begun. */
+    /**
+     * Whether it is a first message of a client or candidate whose request or election has begun.
+     */
     private static boolean asks(MessageDiagram diagram, Arrow arrow, long now) {
         return diagram.exchanges().stream()
                 .filter(one -> one.arrows().contains(arrow) && one.cause().fromNanos() <= now)

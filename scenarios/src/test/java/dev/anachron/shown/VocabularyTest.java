@@ -42,7 +42,10 @@ class VocabularyTest {
                 .contains("marks a lower bound");
     }
 
-    /** By acknowledgements alone, 263 of 268 reads are stale in 'local', and 8 of 13 in 'lease-drift'. */
+    /**
+     * By acknowledgements alone, 263 of 268 reads are stale in 'local', and 8 of 13 in
+     * 'lease-drift'.
+     */
     @Test
     @Tag("long")
     void aNoteOnUnacknowledgedWritesNeedsAReadThatMissedOnlySuchWrites() throws Exception {

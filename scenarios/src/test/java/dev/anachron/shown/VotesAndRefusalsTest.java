@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** No sentence counts a vote or answer that never came, and a refusal is neither a vote nor "no answer". */
+/**
+ * No sentence counts a vote or answer that never came, and a refusal is neither a vote nor "no
+ * answer".
+ */
 class VotesAndRefusalsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """

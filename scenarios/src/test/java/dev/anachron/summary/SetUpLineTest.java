@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The line under the question says what was set up, and omits only settings that have no effect. */
+/**
+ * The line under the question says what was set up, and omits only settings that have no effect.
+ */
 class SetUpLineTest {
     private static final String RAFT = """
             question: Is the read fresh?

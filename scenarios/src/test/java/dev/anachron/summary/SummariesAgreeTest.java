@@ -60,7 +60,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Table, answer, page and blame say the same. {@code -Danachron.summaries=500} tries more generated scenarios. */
+/**
+ * Table, answer, page and blame say the same. {@code -Danachron.summaries=500} tries more generated
+ * scenarios.
+ */
 @Tag("long")
 class SummariesAgreeTest {
     static LongStream numbers() {
@@ -120,7 +123,10 @@ class SummariesAgreeTest {
         }
     }
 
-    /** No line of the screen is too wide, and every number and word of the full table is printed whole. */
+    /**
+     * No line of the screen is too wide, and every number and word of the full table is printed
+     * whole.
+     */
     private static void checkTerminal(Report report, RunTable table) {
         StringWriter out = new StringWriter();
         Terminal terminal = new Terminal(new PrintWriter(out), new PrintWriter(out), false);
@@ -138,7 +144,10 @@ class SummariesAgreeTest {
         }
     }
 
-    /** Each violated promise that no other explains is in the table, and so is the harm that a story tells. */
+    /**
+     * Each violated promise that no other explains is in the table, and so is the harm that a story
+     * tells.
+     */
     private static void checkMainViolation(Judged judged, RunTable table) {
         String others = Stream.of("also violated", "violated in all variants", "violated")
                 .flatMap(heading -> cell(table, judged, heading).stream())
@@ -192,7 +201,10 @@ class SummariesAgreeTest {
                 .noneMatch(title -> atLeast && title.matches("\\S+ had an outage of \\d.*"));
     }
 
-    /** The answer tells the harm that the question is about, a long outage, and the gravest lasting harm. */
+    /**
+     * The answer tells the harm that the question is about, a long outage, and the gravest lasting
+     * harm.
+     */
     private static void checkSentences(Report report) {
         String answer = new Answer("", Answer.of(report).parts(), "").text();
         assertThat(answer).doesNotContain(": The decisive");

@@ -15,7 +15,10 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
 
-/** Each text that a user can write stays text in the page, also after the glossary has passed over it. */
+/**
+ * Each text that a user can write stays text in the page, also after the glossary has passed over
+ * it.
+ */
 class UsersTextTest {
     private static final String SCENARIO = """
         name: TEXT

@@ -74,7 +74,10 @@ final class Changes {
                         entry.serial() == id.serial() && id.client().equals(entry.client()));
     }
 
-    /** A later write rightly replaces an earlier one. Of two overlapping ones, the greater version does. */
+    /**
+     * A later write rightly replaces an earlier one. Of two overlapping ones, the greater version
+     * does.
+     */
     boolean replaces(Copy copy, Operation write) {
         Operation other =
                 of(new Command.Write(write.command().key(), copy.value())).orElseThrow();

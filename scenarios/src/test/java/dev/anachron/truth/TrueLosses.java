@@ -81,8 +81,8 @@ final class TrueLosses {
     }
 
     /**
-     * Whether no node has a change or a replacement at some moment, and the change never comes back.
-     * A message that is under way can bring it back to a replica.
+     * Whether no node has a change or a replacement at some moment, and the change never comes
+     * back. A message that is under way can bring it back to a replica.
      */
     private boolean vanishes(
             Operation change, Predicate<Copy> shows, Predicate<Copy> replaces, long untilNanos) {
@@ -107,7 +107,9 @@ final class TrueLosses {
                 .orElse(SimTime.NEVER);
     }
 
-    /** Whether the item of a removal is there in the end, or no copy had dropped it at the answer. */
+    /**
+     * Whether the item of a removal is there in the end, or no copy had dropped it at the answer.
+     */
     private boolean isUndone(Operation removal, Value item) {
         List<Copy> atTheAnswer =
                 copiesOf(removal).floorEntry(changes.answeredNanos(removal)).getValue();
@@ -117,8 +119,8 @@ final class TrueLosses {
     }
 
     /**
-     * Whether the merged set is the same with and without a change. That is so for an insertion whose
-     * item is removed later, and for a removal at a node that lacks the item.
+     * Whether the merged set is the same with and without a change. That is so for an insertion
+     * whose item is removed later, and for a removal at a node that lacks the item.
      */
     boolean leavesNoTraceInAMerge(Operation change) {
         return switch (change.command()) {

@@ -28,7 +28,10 @@ final class TrueViolations {
         this.changes = new Changes(states.run);
     }
 
-    /** Whether nodes hold different data of an object a second after its last change and the last fault. */
+    /**
+     * Whether nodes hold different data of an object a second after its last change and the last
+     * fault.
+     */
     boolean diverge(String key) {
         long lastChangeNanos = changes.all().stream()
                 .filter(change -> change.command().key().equals(key))
@@ -82,8 +85,8 @@ final class TrueViolations {
     }
 
     /**
-     * Whether the store put two writes of a client into the wrong order, or a client saw a write and
-     * later got an answer from data without an earlier write of the same writer.
+     * Whether the store put two writes of a client into the wrong order, or a client saw a write
+     * and later got an answer from data without an earlier write of the same writer.
      */
     boolean breakTheOrderOfAWriter() {
         Map<Object, List<Operation>> seenByClient = new HashMap<>();

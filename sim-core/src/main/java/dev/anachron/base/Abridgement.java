@@ -2,7 +2,10 @@ package dev.anachron.base;
 
 import java.util.List;
 
-/** Passes on the first and last words of a long description. Of the others it takes only a checksum, which costs far less than a text. */
+/**
+ * Passes on the first and last words of a long description. Of the others it takes only a checksum,
+ * which costs far less than a text.
+ */
 final class Abridgement implements Description {
     private static final int FIRST_WORDS = 40;
     private static final int LAST_WORDS = 16;
@@ -18,7 +21,10 @@ final class Abridgement implements Description {
         this.omittedWords = words - FIRST_WORDS - LAST_WORDS;
     }
 
-    /** Counts a word and returns its receiver: the checksum in the middle part, otherwise the target. */
+    /**
+     * Counts a word and returns its receiver: the checksum in the middle part, otherwise the
+     * target.
+     */
     private Description nextTarget() {
         int beyond = words++ - FIRST_WORDS;
         if (beyond == omittedWords) {

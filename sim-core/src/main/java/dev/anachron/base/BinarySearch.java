@@ -13,7 +13,10 @@ public final class BinarySearch {
         return first(0, items.size(), index -> holds.test(items.get(index)));
     }
 
-    /** The first number in {@code [from, to)} from which the condition holds; {@code to} if it never does. */
+    /**
+     * The first number in {@code [from, to)} from which the condition holds; {@code to} if it never
+     * does.
+     */
     public static int first(int from, int to, IntPredicate holds) {
         int low = from;
         int high = to;

@@ -16,7 +16,10 @@ public final class BriefText {
     /** A longer list shows this many items, and its last one. */
     static final int FIRST_ITEMS = 3;
 
-    /** The limit for one object without its parts, such as a set. More words have too many characters in any case. */
+    /**
+     * The limit for one object without its parts, such as a set. More words have too many
+     * characters in any case.
+     */
     static final int WORDS_AT_MOST = 500;
 
     /** The limit for all else, such as a text or a program's JSON. */

@@ -7,7 +7,9 @@ import java.util.List;
  * number, 2 and its UTF-8 bytes for a text, 4 for a list.
  */
 public final class ByteCount implements Description {
-    /** The headers of IPv4 (RFC 791, section 3.1) and TCP (RFC 9293, section 3.1), without options. */
+    /**
+     * The headers of IPv4 (RFC 791, section 3.1) and TCP (RFC 9293, section 3.1), without options.
+     */
     private static final long HEADERS = 40;
 
     private static final int TAG = 1;

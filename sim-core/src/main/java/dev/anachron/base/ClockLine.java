@@ -90,7 +90,10 @@ public record ClockLine(long sinceNanos, long shownNanos, long driftPpb) {
         return wrapped ? (nanos < 0 ? -SimTime.NEVER : SimTime.NEVER) : sum;
     }
 
-    /** The error in words, such as {@code 3s ahead, running 10% slow}; {@code true} if there is none. */
+    /**
+     * The error in words, such as {@code 3s ahead, running 10% slow}; {@code true} if there is
+     * none.
+     */
     public String text(long trueNanos) {
         long error = errorAt(trueNanos);
         String off = error == 0

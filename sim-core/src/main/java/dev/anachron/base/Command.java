@@ -57,7 +57,10 @@ public sealed interface Command extends Described
         return false;
     }
 
-    /** Whether the command's answer depends on the object. Other commands only confirm that they are done. */
+    /**
+     * Whether the command's answer depends on the object. Other commands only confirm that they are
+     * done.
+     */
     default boolean answers() {
         return true;
     }
@@ -368,15 +371,18 @@ public sealed interface Command extends Described
     }
 
     /**
-     * Removes an item of a queue and returns it; returns nothing if the queue is empty. The state machine takes the first
-     * item, which every kind of queue allows.
+     * Removes an item of a queue and returns it; returns nothing if the queue is empty. The state
+     * machine takes the first item, which every kind of queue allows.
      */
     record Dequeue(String key, Takes takes) implements Command {
         /** Which item a queue may give. */
         public enum Takes {
             FIRST,
             ANY,
-            /** Any, as a part of a drain: one dequeue for each item, and a last one that finds nothing. */
+            /**
+             * Any, as a part of a drain: one dequeue for each item, and a last one that finds
+             * nothing.
+             */
             ALL
         }
 

@@ -1,6 +1,9 @@
 package dev.anachron.base;
 
-/** Escapes control characters, such as escape and bell, which would steer a terminal and which XML forbids. */
+/**
+ * Escapes control characters, such as escape and bell, which would steer a terminal and which XML
+ * forbids.
+ */
 public final class ControlCharacters {
     private ControlCharacters() {}
 

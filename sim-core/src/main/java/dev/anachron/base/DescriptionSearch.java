@@ -55,7 +55,10 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
         return search.searchIn(described);
     }
 
-    /** Whether the description contains this item in an object's state. An item that a command names does not count. */
+    /**
+     * Whether the description contains this item in an object's state. An item that a command names
+     * does not count.
+     */
     public static boolean holdsItem(Described described, Value item) {
         DescriptionSearch search = new DescriptionSearch("", value -> false, "");
         search.wantedValue = value -> value.equals(item) || Value.items(value).contains(item);

@@ -70,7 +70,10 @@ public sealed interface Distribution {
         }
     }
 
-    /** Pareto, by inversion: at least {@code scale}, with a heavier tail for a smaller {@code alpha}. */
+    /**
+     * Pareto, by inversion: at least {@code scale}, with a heavier tail for a smaller
+     * {@code alpha}.
+     */
     record Pareto(double scale, double alpha) implements Distribution {
         @Override
         public double sample(RandomStream random) {

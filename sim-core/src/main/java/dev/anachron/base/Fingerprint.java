@@ -12,7 +12,10 @@ import java.util.List;
 public final class Fingerprint implements Description {
     private long state;
 
-    /** Whether nested objects are hashed from their descriptions, ignoring any fingerprint that they have cached. */
+    /**
+     * Whether nested objects are hashed from their descriptions, ignoring any fingerprint that they
+     * have cached.
+     */
     private boolean wordByWord;
 
     /** The fingerprint of an object. */
@@ -20,7 +23,10 @@ public final class Fingerprint implements Description {
         return new Fingerprint().take(described);
     }
 
-    /** A fingerprint that is equal for an object and its copy in a trace, which has only the description. */
+    /**
+     * A fingerprint that is equal for an object and its copy in a trace, which has only the
+     * description.
+     */
     static Fingerprint wordByWord() {
         Fingerprint words = new Fingerprint();
         words.wordByWord = true;
@@ -170,7 +176,10 @@ public final class Fingerprint implements Description {
         return this;
     }
 
-    /** Gives the same hash as the default, with a separate call that Java can inline: logs have few kinds of content. */
+    /**
+     * Gives the same hash as the default, with a separate call that Java can inline: logs have few
+     * kinds of content.
+     */
     @Override
     public Description entry(Version version, Described content) {
         value(version);

@@ -29,7 +29,10 @@ public record Interval(long fromNanos, long toNanos) {
         return Math.max(0, Math.min(toNanos, untilNanos) - Math.max(fromNanos, sinceNanos));
     }
 
-    /** The time that the intervals cover, in order and without overlaps. Intervals that only touch stay apart. */
+    /**
+     * The time that the intervals cover, in order and without overlaps. Intervals that only touch
+     * stay apart.
+     */
     public static List<Interval> union(List<Interval> intervals) {
         List<Interval> sorted = new ArrayList<>(intervals);
         sorted.sort(Comparator.comparingLong(Interval::fromNanos));

@@ -31,7 +31,10 @@ public record Latency(Distribution nanos, String text) {
         return samples[samples.length / 2];
     }
 
-    /** The 90th percentile, computed from the parameters. For a sum, the percentiles of the parts are added. */
+    /**
+     * The 90th percentile, computed from the parameters. For a sum, the percentiles of the parts
+     * are added.
+     */
     public long percentile90Nanos() {
         return (long) percentile90(nanos);
     }
@@ -62,9 +65,14 @@ public record Latency(Distribution nanos, String text) {
         };
     }
 
-    /** The 90th percentile of the quickest parts that weigh 90 % together, so a rare slow part changes nothing. */
+    /**
+     * The 90th percentile of the quickest parts that weigh 90 % together, so a rare slow part
+     * changes nothing.
+     */
     private static double percentile90OfMixture(Distribution.Mixture mixture) {
-        List<Distribution.Mixture.Part> parts = mixture.parts().stream().sorted(Comparator.comparingDouble(part -> percentile90(part.of()))).toList();
+        List<Distribution.Mixture.Part> parts = mixture.parts().stream()
+                .sorted(Comparator.comparingDouble(part -> percentile90(part.of())))
+                .toList();
         int last = 0;
         double share = parts.getFirst().weight();
         while (share < 0.9 - 1e-9 && last < parts.size() - 1) {
@@ -109,7 +117,9 @@ public record Latency(Distribution nanos, String text) {
                         + SimTime.span(p99Nanos));
     }
 
-    /** Pareto: never below {@code scaleNanos}, with a tail the heavier the smaller {@code alpha}. */
+    /**
+     * Pareto: never below {@code scaleNanos}, with a tail the heavier the smaller {@code alpha}.
+     */
     public static Latency pareto(long scaleNanos, double alpha) {
         return new Latency(
                 new Distribution.Pareto(scaleNanos, alpha),
@@ -119,8 +129,10 @@ public record Latency(Distribution nanos, String text) {
     /** One of several latencies, with probabilities that sum to 1. */
     public static Latency mixture(List<Part> parts) {
         return new Latency(
-                new Distribution.Mixture(parts.stream().map(part -> new Distribution.Mixture.Part(
-                                part.share(), part.latency().nanos())).toList()),
+                new Distribution.Mixture(parts.stream()
+                        .map(part -> new Distribution.Mixture.Part(
+                                part.share(), part.latency().nanos()))
+                        .toList()),
                 "mixture of "
                         + parts.stream()
                                 .map(part -> Shares.percent(part.share()) + " "

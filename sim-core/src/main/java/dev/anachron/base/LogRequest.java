@@ -6,7 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** An operation on append-only logs in the manner of Kafka, as Maelstrom's workloads.md defines them. */
+/**
+ * An operation on append-only logs in the manner of Kafka, as Maelstrom's workloads.md defines
+ * them.
+ */
 public sealed interface LogRequest extends Command {
     /** A message at its place in a log. In a list of committed offsets, the message is nil. */
     record Entry(String key, long offset, Value message) {
@@ -70,7 +73,10 @@ public sealed interface LogRequest extends Command {
         }
     }
 
-    /** Returns any number of successive {@linkplain Entry entries} of each log, from these offsets on. */
+    /**
+     * Returns any number of successive {@linkplain Entry entries} of each log, from these offsets
+     * on.
+     */
     record Poll(SortedMap<String, Long> offsets) implements AtOffsets {
         public Poll {
             offsets = Collections.unmodifiableSortedMap(new TreeMap<>(offsets));

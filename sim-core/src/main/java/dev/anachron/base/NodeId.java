@@ -35,7 +35,10 @@ public final class NodeId implements Comparable<NodeId> {
                 : null;
     }
 
-    /** Whether the text after a tilde is a number from 2 on. Recorded clients may have any name, such as {@code host~a}. */
+    /**
+     * Whether the text after a tilde is a number from 2 on. Recorded clients may have any name,
+     * such as {@code host~a}.
+     */
     private static boolean isConnectionNumber(String number) {
         return number.chars().allMatch(digit -> digit >= '0' && digit <= '9')
                 && !number.isEmpty()
@@ -93,7 +96,10 @@ public final class NodeId implements Comparable<NodeId> {
         return name;
     }
 
-    /** {@code n1, n2 and n3}; {@code no node} if the list is empty. A client is named once for all its connections. */
+    /**
+     * {@code n1, n2 and n3}; {@code no node} if the list is empty. A client is named once for all
+     * its connections.
+     */
     public static String list(List<NodeId> parties) {
         return parties.isEmpty()
                 ? "no node"

@@ -36,7 +36,9 @@ final class Power {
     private final double high;
     private final double low;
 
-    /** An instance is a logarithm to base 2, as the sum of a high and a low part for more precision. */
+    /**
+     * An instance is a logarithm to base 2, as the sum of a high and a low part for more precision.
+     */
     private Power(double high, double low) {
         this.high = high;
         this.low = low;

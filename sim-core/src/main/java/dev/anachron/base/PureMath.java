@@ -99,7 +99,10 @@ public final class PureMath {
         return polynomial(t, EXP_COEFFICIENTS);
     }
 
-    /** The value of the polynomial with these coefficients: the sum of the numbers times 1, x, x², and so on. */
+    /**
+     * The value of the polynomial with these coefficients: the sum of the numbers times 1, x, x²,
+     * and so on.
+     */
     static double polynomial(double x, double[] numbers) {
         double sum = numbers[numbers.length - 1];
         for (int i = numbers.length - 2; i >= 0; i--) {
@@ -133,7 +136,10 @@ public final class PureMath {
         return k == 0 ? r - (r * e - square) : expm1(k, r, r * (e - error) - error - square);
     }
 
-    /** As {@link #expm1(double)}, from its parts: 2 to the power of k, times e to the power of r, where e is the error of r. */
+    /**
+     * As {@link #expm1(double)}, from its parts: 2 to the power of k, times e to the power of r,
+     * where e is the error of r.
+     */
     private static double expm1(int k, double r, double e) {
         if (k == -1) {
             return 0.5 * (r - e) - 0.5;

@@ -97,7 +97,10 @@ public final class RandomStream {
         return splitMix(key ^ splitMix(Fnv.hash(childName)));
     }
 
-    /** Replaces the state of this root and of all streams below it by the initial state for another seed. */
+    /**
+     * Replaces the state of this root and of all streams below it by the initial state for another
+     * seed.
+     */
     public void turn(long seed) {
         reseedTree(splitMix(seed));
     }
@@ -134,7 +137,10 @@ public final class RandomStream {
         return List.copyOf(order);
     }
 
-    /** Mixes in the name and the number of draws of this stream and of all streams below it, in the order of names. */
+    /**
+     * Mixes in the name and the number of draws of this stream and of all streams below it, in the
+     * order of names.
+     */
     public void digestInto(Digest digest) {
         digest.mix(name());
         digest.mix(draws);
@@ -143,7 +149,10 @@ public final class RandomStream {
         }
     }
 
-    /** Adds the name and the number of draws of this stream and of all streams below it, except unused ones. */
+    /**
+     * Adds the name and the number of draws of this stream and of all streams below it, except
+     * unused ones.
+     */
     public void drawsInto(SortedMap<String, Long> drawn) {
         if (draws > 0) {
             drawn.put(name(), draws);
@@ -223,7 +232,9 @@ public final class RandomStream {
         return multiplyHighUnsigned(word, bound);
     }
 
-    /** As {@code Math.unsignedMultiplyHigh}, which the browser's class library (TeaVM 0.16) lacks. */
+    /**
+     * As {@code Math.unsignedMultiplyHigh}, which the browser's class library (TeaVM 0.16) lacks.
+     */
     static long multiplyHighUnsigned(long x, long y) {
         return Math.multiplyHigh(x, y) + ((x >> 63) & y) + ((y >> 63) & x);
     }

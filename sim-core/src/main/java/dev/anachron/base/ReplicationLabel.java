@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Words the diagram label of a message that copies log entries. A message without entries is labelled as a heartbeat. */
+/**
+ * Words the diagram label of a message that copies log entries. A message without entries is
+ * labelled as a heartbeat.
+ */
 public final class ReplicationLabel {
     private ReplicationLabel() {}
 

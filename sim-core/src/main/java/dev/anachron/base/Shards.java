@@ -56,20 +56,25 @@ public final class Shards {
         return new Shards(shards, List.of(), false);
     }
 
-    /** A copy of these shards with routers: nodes that keep no objects and know the shard of each. */
+    /**
+     * A copy of these shards with routers: nodes that keep no objects and know the shard of each.
+     */
     public Shards behind(List<NodeId> newRouters) {
         return new Shards(all, newRouters, prefixed);
     }
 
     /**
-     * A copy of these shards in which a scenario can place objects. An object whose name begins with the name of
-     * a shard and a hyphen belongs to that shard, so that {@code bern-anna} is in bern.
+     * A copy of these shards in which a scenario can place objects. An object whose name begins
+     * with the name of a shard and a hyphen belongs to that shard, so that {@code bern-anna} is in
+     * bern.
      */
     public Shards prefixed() {
         return new Shards(all, routers, true);
     }
 
-    /** Nodes in no shard, which forward the requests of clients; empty if clients know the shards. */
+    /**
+     * Nodes in no shard, which forward the requests of clients; empty if clients know the shards.
+     */
     public List<NodeId> routers() {
         return routers;
     }
@@ -84,7 +89,9 @@ public final class Shards {
         return all.size() > 1;
     }
 
-    /** The shard that keeps an object. Of several, as transactions name them, the first one counts. */
+    /**
+     * The shard that keeps an object. Of several, as transactions name them, the first one counts.
+     */
     public Shard of(String key) {
         if (!divided()) {
             return all.getFirst();

@@ -82,7 +82,10 @@ public final class SimTime {
         return sign + millis / 1000 + "." + padded(millis % 1000, 3) + " s";
     }
 
-    /** An instant in a sentence that also names another one, with enough decimals to distinguish them. */
+    /**
+     * An instant in a sentence that also names another one, with enough decimals to distinguish
+     * them.
+     */
     public static String moment(long atNanos, long otherNanos) {
         if (atNanos == otherNanos || !moment(atNanos).equals(moment(otherNanos))) {
             return moment(atNanos);
@@ -102,7 +105,10 @@ public final class SimTime {
         return length(nanos, nanos);
     }
 
-    /** A length of time in a sentence that contrasts it with another one, with enough decimals to distinguish them. */
+    /**
+     * A length of time in a sentence that contrasts it with another one, with enough decimals to
+     * distinguish them.
+     */
     public static String length(long nanos, long otherNanos) {
         if (nanos == NEVER) {
             return "for ever";
@@ -139,7 +145,10 @@ public final class SimTime {
         return (nanos + unit / 2) / unit;
     }
 
-    /** A length of time as scenarios write it, in the largest readable unit: {@code 1.5s}, {@code 20ms}. */
+    /**
+     * A length of time as scenarios write it, in the largest readable unit: {@code 1.5s},
+     * {@code 20ms}.
+     */
     public static String span(long nanos) {
         if (nanos == NEVER) {
             return "for ever";

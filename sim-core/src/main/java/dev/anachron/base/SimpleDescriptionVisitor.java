@@ -1,6 +1,9 @@
 package dev.anachron.base;
 
-/** Ignores the words, times and unnamed values of a description, so that a subclass handles only the other parts. */
+/**
+ * Ignores the words, times and unnamed values of a description, so that a subclass handles only the
+ * other parts.
+ */
 public abstract class SimpleDescriptionVisitor implements Description {
     protected SimpleDescriptionVisitor() {}
 

@@ -34,7 +34,10 @@ public record Version(long epoch, long position) implements Comparable<Version> 
         return compareTo(other) >= 0 ? this : other;
     }
 
-    /** Written out, since Java starts a record's own methods slowly, and checkers call them for every operation. */
+    /**
+     * Written out, since Java starts a record's own methods slowly, and checkers call them for
+     * every operation.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Version version

@@ -12,7 +12,8 @@ import java.util.TreeMap;
  * calls it a vector clock, or the context when clients receive and return it.
  *
  * @param known the greatest known number by epoch
- * @param gaps the smaller numbers that are not known, in the order of epoch and number; they arise if a write is added without its predecessors
+ * @param gaps the smaller numbers that are not known, in the order of epoch and number; they arise
+ *     if a write is added without its predecessors
  */
 public record VersionVector(SortedMap<Long, Long> known, List<Gap> gaps) implements Described {
     /** The vector without any version. */
@@ -57,7 +58,10 @@ public record VersionVector(SortedMap<Long, Long> known, List<Gap> gaps) impleme
         return withRange(1, version);
     }
 
-    /** This vector with the versions of one writer from the number {@code first} up to {@code last}. Numbers begin at 1. */
+    /**
+     * This vector with the versions of one writer from the number {@code first} up to {@code last}.
+     * Numbers begin at 1.
+     */
     public VersionVector withRange(long first, Version last) {
         SortedMap<Long, Long> range = new TreeMap<>();
         range.put(last.epoch(), last.position());
@@ -111,7 +115,10 @@ public record VersionVector(SortedMap<Long, Long> known, List<Gap> gaps) impleme
         }
     }
 
-    /** The first gap of a writer that does not end before this number, or else all numbers above the greatest. */
+    /**
+     * The first gap of a writer that does not end before this number, or else all numbers above the
+     * greatest.
+     */
     private Gap unknownFrom(long epoch, long number) {
         int low = 0;
         int high = gaps.size();

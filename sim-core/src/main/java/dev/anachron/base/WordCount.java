@@ -2,7 +2,10 @@ package dev.anachron.base;
 
 import java.util.List;
 
-/** Counts the words of a description without building its text, so that {@link BriefText} knows what to shorten. A nested object or a list is one word. */
+/**
+ * Counts the words of a description without building its text, so that {@link BriefText} knows what
+ * to shorten. A nested object or a list is one word.
+ */
 final class WordCount implements Description {
     private final boolean searchesNested;
     private int words;
@@ -19,7 +22,10 @@ final class WordCount implements Description {
         return count.words;
     }
 
-    /** Whether the description has, at any depth, an object or a list that {@link BriefText} shortens. */
+    /**
+     * Whether the description has, at any depth, an object or a list that {@link BriefText}
+     * shortens.
+     */
     static boolean hasLongPart(Described described) {
         WordCount count = new WordCount(true);
         count.search(described);

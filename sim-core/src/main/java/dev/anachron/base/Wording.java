@@ -46,12 +46,18 @@ final class Wording implements Description {
         return wording.line.toString();
     }
 
-    /** The form for pages: the object's own text, but with additions reworded and connections named by their client. */
+    /**
+     * The form for pages: the object's own text, but with additions reworded and connections named
+     * by their client.
+     */
     static String of(Described described, @Nullable Addition addition) {
         return new Wording(Form.SHOWN, addition).textOf(described);
     }
 
-    /** The form for files: the object's own text, but with siblings as {@link StoredText} writes them. */
+    /**
+     * The form for files: the object's own text, but with siblings as {@link StoredText} writes
+     * them.
+     */
     static String stored(Described described) {
         return new Wording(Form.STORED, null).textOf(described);
     }
@@ -95,7 +101,10 @@ final class Wording implements Description {
         return wording.line.toString();
     }
 
-    /** Plainer words for a sentence. The original words stay in the trace, because they are part of its hash. */
+    /**
+     * Plainer words for a sentence. The original words stay in the trace, because they are part of
+     * its hash.
+     */
     private static String plainer(String words) {
         return switch (words) {
             case "its own state, unchecked" -> "its own state, without confirming its leadership";

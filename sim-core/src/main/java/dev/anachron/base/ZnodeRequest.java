@@ -1,8 +1,9 @@
 package dev.anachron.base;
 
 /**
- * A request to a coordination service, which keeps a tree of nodes as ZooKeeper does. Logs and messages contain it.
- * Histories have the operation that a client does with several of these, such as {@link Command.Acquire}.
+ * A request to a coordination service, which keeps a tree of nodes as ZooKeeper does. Logs and
+ * messages contain it. Histories have the operation that a client does with several of these, such
+ * as {@link Command.Acquire}.
  *
  * @param key the node's path without the first slash, {@code election/c1-0}; empty for a session
  * @param session the session in which its client asks, {@code c1/1} for the first one of c1

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Decides whether a run kept one promise. A checker depends on the history and the trace alone, so the
- * verdict is always the same.
+ * Decides whether a run kept one promise. A checker depends on the history and the trace alone, so
+ * the verdict is always the same.
  */
 public interface Checker {
     Promise promise();

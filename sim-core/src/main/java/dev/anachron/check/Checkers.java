@@ -49,7 +49,10 @@ public final class Checkers {
     /** The one promise about both single operations and transactions. */
     public static final Checker DURABILITY = new Durability();
 
-    /** The checker for clusters whose nodes crash by their exceptions. In other clusters, an exception ends the simulation. */
+    /**
+     * The checker for clusters whose nodes crash by their exceptions. In other clusters, an
+     * exception ends the simulation.
+     */
     public static final Checker NO_EXCEPTIONS = new NoExceptions();
 
     private static final Checker LEADER_COMPLETENESS =
@@ -57,11 +60,17 @@ public final class Checkers {
     private static final Checker STATE_MACHINE_SAFETY =
             new InvariantChecker(new StateMachineSafety());
 
-    /** The rules that only consensus keeps. A failover without it may drop applied entries by design. */
+    /**
+     * The rules that only consensus keeps. A failover without it may drop applied entries by
+     * design.
+     */
     public static final List<Checker> OF_CONSENSUS =
             List.of(LEADER_COMPLETENESS, STATE_MACHINE_SAFETY);
 
-    /** The consistency models and invariants for clients that send single operations, in order of name. */
+    /**
+     * The consistency models and invariants for clients that send single operations, in order of
+     * name.
+     */
     public static final List<Checker> GENERAL = List.of(
             new InvariantChecker(new Agreement()),
             new Causal(),
@@ -91,7 +100,10 @@ public final class Checkers {
             new Validity(),
             new WritesFollowReads());
 
-    /** The checkers of transactions: the isolation levels from the strongest to the weakest, then the others. */
+    /**
+     * The checkers of transactions: the isolation levels from the strongest to the weakest, then
+     * the others.
+     */
     public static final List<Checker> OF_TRANSACTIONS = Stream.concat(
                     IsolationChecker.ALL.stream(), BankChecker.ALL.stream())
             .toList();
@@ -100,11 +112,17 @@ public final class Checkers {
     public static final List<Checker> OF_COORDINATION =
             List.of(new SessionLifetime(), new SingleSystemImage());
 
-    /** The checkers of workloads that promise no order of operations. A run that one of them fits is not judged by the models. */
+    /**
+     * The checkers of workloads that promise no order of operations. A run that one of them fits is
+     * not judged by the models.
+     */
     public static final List<Checker> OF_WORKLOADS =
             List.of(NothingLost.BY_FINAL_READS, new OrderedLogs(), new UniqueIds());
 
-    /** The rules for single steps of a node, and the check that the facts behind them agree. A run is judged only by the rules that it expects. */
+    /**
+     * The rules for single steps of a node, and the check that the facts behind them agree. A run
+     * is judged only by the rules that it expects.
+     */
     public static final List<Checker> STEP_RULES = Stream.<Checker>concat(
                     Stream.of(StepRule.values()).map(StepRuleChecker::new),
                     Stream.of(new InvariantChecker(new ConsistentFacts())))
@@ -117,7 +135,10 @@ public final class Checkers {
         return STEP_RULES.stream().anyMatch(checker -> checker.promise() == promise);
     }
 
-    /** Whether a promise can be judged if clients use logs. Other promises about answers know no send or poll. */
+    /**
+     * Whether a promise can be judged if clients use logs. Other promises about answers know no
+     * send or poll.
+     */
     public static boolean appliesToLogs(Subject promise) {
         return all().stream()
                 .filter(checker -> checker.promise() == promise)

@@ -5,8 +5,8 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 
 /**
- * Removes from a history what only a simulated store tells its clients: versions and positions. Transactions keep their writers,
- * which real rows hold, too.
+ * Removes from a history what only a simulated store tells its clients: versions and positions.
+ * Transactions keep their writers, which real rows hold, too.
  */
 public final class ClientView {
     private ClientView() {}

@@ -50,7 +50,9 @@ public final class Dossier {
     private final Map<Question<?>, Object> answers = new LinkedHashMap<>();
     private @Nullable List<Dossier> parts;
 
-    /** The operations that a file recorded at other times than the history has, by their numbers. */
+    /**
+     * The operations that a file recorded at other times than the history has, by their numbers.
+     */
     private Map<Integer, Operation> recorded = new LinkedHashMap<>();
 
     /**
@@ -64,7 +66,10 @@ public final class Dossier {
         T answer(Dossier run);
     }
 
-    /** A question that reports ask again after the checkers. Its answer must not refer to the dossier. */
+    /**
+     * A question that reports ask again after the checkers. Its answer must not refer to the
+     * dossier.
+     */
     @FunctionalInterface
     public interface Retained<T> extends Question<T> {}
 
@@ -107,7 +112,9 @@ public final class Dossier {
         return dossier;
     }
 
-    /** An operation at its recorded times. They give its latency, but not its order among others. */
+    /**
+     * An operation at its recorded times. They give its latency, but not its order among others.
+     */
     public Operation asRecorded(Operation operation) {
         return recorded.isEmpty() ? operation : recorded.getOrDefault(operation.id(), operation);
     }
@@ -187,7 +194,10 @@ public final class Dossier {
         return trace.aftermath().load();
     }
 
-    /** Whether this history has only the first trials of a probe (a workload that repeats one test), so that its numbers do not cover the run. */
+    /**
+     * Whether this history has only the first trials of a probe (a workload that repeats one test),
+     * so that its numbers do not cover the run.
+     */
     public boolean isExcerpt() {
         return trace.visibility().endNanos() > Math.max(0, trace.aftermath().endNanos());
     }
@@ -258,7 +268,10 @@ public final class Dossier {
         return known;
     }
 
-    /** One part for each shard, in the scenario's order; this dossier alone if the cluster has no shards. */
+    /**
+     * One part for each shard, in the scenario's order; this dossier alone if the cluster has no
+     * shards.
+     */
     public List<Dossier> parts() {
         if (parts == null) {
             parts = trace.shards().divided() ? splitByShard() : List.of(this);

@@ -10,12 +10,16 @@ import java.io.Serializable;
  * How many operations of one kind did not succeed.
  *
  * @param noun {@code read} or {@code write}
- * @param all the operations of this kind in the measuring window, except those still under way at the end
+ * @param all the operations of this kind in the measuring window, except those still under way at
+ *     the end
  */
 public record FailureCount(String noun, long failed, long all) implements Serializable {
     public static final FailureCount NONE = new FailureCount("request", 0, 0);
 
-    /** From this share of failures on, a measure that covers only successful operations is misleading. */
+    /**
+     * From this share of failures on, a measure that covers only successful operations is
+     * misleading.
+     */
     private static final double MANY = 0.05;
 
     public static FailureCount of(Dossier run, boolean reads, String clients) {
@@ -48,7 +52,10 @@ public record FailureCount(String noun, long failed, long all) implements Serial
         return new FailureCount(other.noun, failed + other.failed, all + other.all);
     }
 
-    /** Of this count and the other, the one with the greater share of failures; their sum if everything failed. */
+    /**
+     * Of this count and the other, the one with the greater share of failures; their sum if
+     * everything failed.
+     */
     public FailureCount orWorse(FailureCount other) {
         if (areAll() && other.areAll()) {
             return new FailureCount(NONE.noun, failed + other.failed, all + other.all);

@@ -24,7 +24,10 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
                 : judge(number, run);
     }
 
-    /** Whether a number is within the limit only so far, since the run ended before the measured time did. */
+    /**
+     * Whether a number is within the limit only so far, since the run ended before the measured
+     * time did.
+     */
     public boolean isUndecided(double number, Dossier run) {
         return !Double.isNaN(number)
                 && kept.test(number)

@@ -1,8 +1,8 @@
 package dev.anachron.check;
 
 /**
- * A hash table from keys to numbers, with open addressing. The table cannot be iterated, so its order has
- * no effect.
+ * A hash table from keys to numbers, with open addressing. The table cannot be iterated, so its
+ * order has no effect.
  */
 public final class LongTable {
     /** The number of a key that is not there. */

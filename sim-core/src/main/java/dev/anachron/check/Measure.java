@@ -46,7 +46,10 @@ public interface Measure extends Subject {
         return false;
     }
 
-    /** The bare number for a run; {@code NaN} if there is nothing to measure. Results show a {@link #measurement}. */
+    /**
+     * The bare number for a run; {@code NaN} if there is nothing to measure. Results show a
+     * {@link #measurement}.
+     */
     double measure(Dossier run);
 
     /** Whether the run ended before the measured time did. The empty name means all clients. */
@@ -54,7 +57,10 @@ public interface Measure extends Subject {
         return false;
     }
 
-    /** Picks the failures that could make the number look too good. Failed writes do so even for staleness, since reads then miss nothing. */
+    /**
+     * Picks the failures that could make the number look too good. Failed writes do so even for
+     * staleness, since reads then miss nothing.
+     */
     default FailureCount concerning(FailureCount reads, FailureCount writes) {
         return reads.orWorse(writes);
     }
@@ -69,7 +75,10 @@ public interface Measure extends Subject {
         return false;
     }
 
-    /** The number with its caveats: whether it is only a lower bound, and how many operations failed. */
+    /**
+     * The number with its caveats: whether it is only a lower bound, and how many operations
+     * failed.
+     */
     default Measurement measurement(Dossier run) {
         return marking(run.load().measuring().omits(this) ? Double.NaN : measure(run), run);
     }
@@ -85,12 +94,18 @@ public interface Measure extends Subject {
                         FailureCount.of(run, false, clients())));
     }
 
-    /** One of the things that the measure counted, among the operations of these clients; empty for all clients. */
+    /**
+     * One of the things that the measure counted, among the operations of these clients; empty for
+     * all clients.
+     */
     default Violation violation(Dossier run, String clients) {
         return Violation.Plain.NONE;
     }
 
-    /** The words for the failures behind a result, if they are many and this measure does not count them. */
+    /**
+     * The words for the failures behind a result, if they are many and this measure does not count
+     * them.
+     */
     default Optional<String> failuresLeftOut(Measurement result) {
         return result.failures().areMany() && !countsFailures()
                 ? Optional.of(result.failures().text())

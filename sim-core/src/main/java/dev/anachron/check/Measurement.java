@@ -6,7 +6,8 @@ import java.util.function.DoublePredicate;
  * The result of a measure, with what a reader needs in order to trust it.
  *
  * @param value in the measure's unit; NaN if it is absent
- * @param atLeast whether the run ended before the measured time did, so that the true value may be any greater one
+ * @param atLeast whether the run ended before the measured time did, so that the true value may be
+ *     any greater one
  * @param failures those among the operations that the measure concerns
  */
 public record Measurement(double value, boolean atLeast, FailureCount failures) {

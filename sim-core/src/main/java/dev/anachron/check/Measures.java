@@ -180,7 +180,9 @@ public final class Measures {
                 .findFirst();
     }
 
-    /** The known measures, and those among the subjects beyond them, such as {@code fresh-at.25ms}. */
+    /**
+     * The known measures, and those among the subjects beyond them, such as {@code fresh-at.25ms}.
+     */
     public static List<Measure> with(List<Measure> known, Stream<? extends Subject> subjects) {
         return Stream.concat(known.stream(), beyond(known, subjects)).toList();
     }

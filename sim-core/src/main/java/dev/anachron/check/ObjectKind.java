@@ -13,7 +13,10 @@ import java.util.stream.Stream;
  * changed it. Checkers ask it how to read the object's values.
  */
 public sealed interface ObjectKind {
-    /** Whether clients also deleted or overwrote, as a whole, an object that is built from additions or items. */
+    /**
+     * Whether clients also deleted or overwrote, as a whole, an object that is built from additions
+     * or items.
+     */
     enum Resets {
         NONE,
         DELETIONS,
@@ -25,8 +28,9 @@ public sealed interface ObjectKind {
 
     record Counter(Resets resets, boolean grows, boolean deleted) implements ObjectKind {
         /**
-         * A store may answer 0 for a counter without additions. After any addition, it never answers nil. If clients
-         * delete the counter, a 0 may be the sum before a deletion, and so is not nil.
+         * A store may answer 0 for a counter without additions. After any addition, it never
+         * answers nil. If clients delete the counter, a 0 may be the sum before a deletion, and so
+         * is not nil.
          */
         @Override
         public boolean shows(Value held, Value answer) {

@@ -19,7 +19,9 @@ public final class Operations {
         return command instanceof Command.Add add ? add.delta() : 0;
     }
 
-    /** The item that a command puts into a collection or removes from it; null for other commands. */
+    /**
+     * The item that a command puts into a collection or removes from it; null for other commands.
+     */
     public static @Nullable Value item(Command command) {
         return command instanceof Command.Remove remove ? remove.item() : addedItem(command);
     }
@@ -64,7 +66,10 @@ public final class Operations {
         return command instanceof Command.Append append ? append.item() : null;
     }
 
-    /** Whether the operation had a condition, and its client was told that the condition was not met. */
+    /**
+     * Whether the operation had a condition, and its client was told that the condition was not
+     * met.
+     */
     public static boolean isRefused(Operation operation) {
         return operation.command().conditional() && operation.value().equals(Value.of(false));
     }

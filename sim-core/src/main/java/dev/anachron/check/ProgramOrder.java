@@ -29,9 +29,14 @@ public final class ProgramOrder {
     private static final int[] NONE = {};
 
     private final List<Operation> operations;
-    /** By operation, the part of the instant in which it was called; empty if no instant is divided. */
+    /**
+     * By operation, the part of the instant in which it was called; empty if no instant is divided.
+     */
     private int[] calledIn = NONE;
-    /** By operation, one more than the part of the instant in which it was answered; 0 for the last part. */
+    /**
+     * By operation, one more than the part of the instant in which it was answered; 0 for the last
+     * part.
+     */
     private int[] answeredIn = NONE;
 
     private final long beginNanos;
@@ -61,7 +66,10 @@ public final class ProgramOrder {
                 : (nanos - beginNanos) * partsPerInstant + calledIn[place];
     }
 
-    /** The moment at which an operation was answered or given up; {@link SimTime#NEVER} if neither happened. */
+    /**
+     * The moment at which an operation was answered or given up; {@link SimTime#NEVER} if neither
+     * happened.
+     */
     public long answered(int place) {
         long nanos = operations.get(place).returnedNanos();
         if (partsPerInstant == 1 || nanos == SimTime.NEVER) {
@@ -108,7 +116,10 @@ public final class ProgramOrder {
         private long answeredNanos = SimTime.NEVER;
     }
 
-    /** Puts the answer to one operation into an earlier part of the instant than the client's next call. */
+    /**
+     * Puts the answer to one operation into an earlier part of the instant than the client's next
+     * call.
+     */
     private void orderWithinInstant(int before, int next) {
         if (partsPerInstant == 1) {
             calledIn = new int[operations.size()];

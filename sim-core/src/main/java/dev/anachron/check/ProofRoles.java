@@ -37,7 +37,10 @@ public final class ProofRoles {
         return of(checker.judge(run), run);
     }
 
-    /** The violation that a verdict names or, in place of a bare {@link Plain#CONTRADICTION}, the one that its evidence shows. */
+    /**
+     * The violation that a verdict names or, in place of a bare {@link Plain#CONTRADICTION}, the
+     * one that its evidence shows.
+     */
     static Violation of(Verdict verdict, Dossier run) {
         if (verdict.violation() != Plain.CONTRADICTION) {
             return verdict.violation();
@@ -153,7 +156,10 @@ public final class ProofRoles {
                                 && read.version().precedes(other.version()));
     }
 
-    /** Whether, in a store without a leader, the read missed nothing and its client's next change is in the proof. That change is then to blame. */
+    /**
+     * Whether, in a store without a leader, the read missed nothing and its client's next change is
+     * in the proof. That change is then to blame.
+     */
     private static boolean isRightWithoutLeader(
             Operation read, List<Operation> proof, Dossier part) {
         return WriteOrder.of(part).leaderless()

@@ -14,15 +14,20 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The proof that a small history is linearizable, or sequentially consistent: its operations in an order that a single copy explains.
+ * The proof that a small history is linearizable, or sequentially consistent: its operations in an
+ * order that a single copy explains.
  *
  * @param realTime whether the order also keeps real time, and so is a linearization
- * @param operations without those that took no effect, and without the changes that give initial values
+ * @param operations without those that took no effect, and without the changes that give initial
+ *     values
  */
 public record SerialOrder(boolean realTime, List<Operation> operations) {
     public static final int OPERATIONS_AT_MOST = 20;
 
-    /** An order for the stronger of the two models that held; empty if neither did, or the history is not small. */
+    /**
+     * An order for the stronger of the two models that held; empty if neither did, or the history
+     * is not small.
+     */
     public static Optional<SerialOrder> of(History history, Predicate<Promise> modelHolds) {
         boolean realTime = modelHolds.test(Promise.LINEARIZABLE);
         if (!isSmall(history)
@@ -60,7 +65,9 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
                 + (realTime ? "real time." : "the order of each process.");
     }
 
-    /** Replays the order on a single copy, so that a mistake of the search cannot become a proof. */
+    /**
+     * Replays the order on a single copy, so that a mistake of the search cannot become a proof.
+     */
     static boolean proves(List<Operation> order, List<Operation> all, boolean realTime) {
         Dossier run = Dossier.of(new History(all));
         Map<String, Value> copy = new TreeMap<>();

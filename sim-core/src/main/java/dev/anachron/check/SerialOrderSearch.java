@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Searches for the {@link SerialOrder} of a small history. It backtracks as Wing and Gong (1993) do, and remembers the states that led nowhere. */
+/**
+ * Searches for the {@link SerialOrder} of a small history. It backtracks as Wing and Gong (1993)
+ * do, and remembers the states that led nowhere.
+ */
 final class SerialOrderSearch {
     private static final int STATES_AT_MOST = 200_000;
 
@@ -28,7 +31,9 @@ final class SerialOrderSearch {
 
     SerialOrderSearch(List<Operation> all, boolean realTime) {
         this.run = Dossier.of(new History(all));
-        this.operations = all.stream().filter(operation -> operation.ok() || operation.mayChange()).toList();
+        this.operations = all.stream()
+                .filter(operation -> operation.ok() || operation.mayChange())
+                .toList();
         this.realTime = realTime;
     }
 
@@ -73,7 +78,10 @@ final class SerialOrderSearch {
         return false;
     }
 
-    /** The object's value after the operation; null if a single copy would have given another answer. */
+    /**
+     * The object's value after the operation; null if a single copy would have given another
+     * answer.
+     */
     static @Nullable Value step(Dossier run, Map<String, Value> copy, Operation operation) {
         return SingleCopy.step(
                 run.kind(operation),
@@ -82,7 +90,10 @@ final class SerialOrderSearch {
                 operation.ok() ? operation.value() : null);
     }
 
-    /** Whether the first operation must come before the second. Changes that set initial values come before all others. */
+    /**
+     * Whether the first operation must come before the second. Changes that set initial values come
+     * before all others.
+     */
     static boolean mustPrecede(Operation first, Operation second, boolean realTime) {
         boolean secondIsInitial = second.process() == Operation.BEFORE_ALL;
         return first.process() == Operation.BEFORE_ALL

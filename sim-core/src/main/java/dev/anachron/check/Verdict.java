@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param evidence the proof of an {@code INVALID}, in the order in which to read it
  * @param tested whether the run could have shown a breach at all; a {@code VALID} without this
  *     means nothing
- * @param largest the proof of the largest breach, if there are several and {@code evidence} proves another one
- * @param violation what broke the promise; {@link Violations#of} adds the roles that a checker does not know
+ * @param largest the proof of the largest breach, if there are several and {@code evidence} proves
+ *     another one
+ * @param violation what broke the promise; {@link Violations#of} adds the roles that a checker does
+ *     not know
  */
 public record Verdict(
         Status status,
@@ -92,7 +94,10 @@ public record Verdict(
             @Nullable Noted noted,
             Version entry,
             List<NodeId> parties) {
-        /** In place of an operation: the text is about other runs, and its time only gives it a place in the story. */
+        /**
+         * In place of an operation: the text is about other runs, and its time only gives it a
+         * place in the story.
+         */
         public static final int OTHER_RUNS = -2;
 
         public Evidence {

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What broke a promise, with the role of each operation. Stories and pictures start from this, never from a checker's name. */
+/**
+ * What broke a promise, with the role of each operation. Stories and pictures start from this,
+ * never from a checker's name.
+ */
 public sealed interface Violation {
     /** The operation with the wrong result, or the write that was lost. */
     default Optional<Operation> wrong() {
@@ -29,7 +32,9 @@ public sealed interface Violation {
     enum Plain implements Violation {
         /** Nothing broke, or there is only a number. */
         NONE,
-        /** The evidence of the verdict is a set of operations or facts that contradict each other. */
+        /**
+         * The evidence of the verdict is a set of operations or facts that contradict each other.
+         */
         CONTRADICTION,
         STORM,
         EXCEPTION,
@@ -41,7 +46,10 @@ public sealed interface Violation {
         LAG
     }
 
-    /** A number broke its limit. Its example is sought only on demand, since that may take another check. */
+    /**
+     * A number broke its limit. Its example is sought only on demand, since that may take another
+     * check.
+     */
     record Exceeded(Subject subject) implements Violation {}
 
     /**
@@ -186,7 +194,10 @@ public sealed interface Violation {
     /** A single step broke a rule. */
     record BrokenStep(StepRule rule, BrokenRule step) implements Violation {}
 
-    /** A shard gave a client no timely answer to this kind of request during this time, or one slow answer. */
+    /**
+     * A shard gave a client no timely answer to this kind of request during this time, or one slow
+     * answer.
+     */
     record Outage(
             NodeId client,
             Interval time,

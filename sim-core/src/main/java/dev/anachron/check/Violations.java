@@ -13,7 +13,10 @@ import dev.anachron.subject.Trait;
 public final class Violations {
     private Violations() {}
 
-    /** The violation of a verdict, which is neither {@link Plain#CONTRADICTION} nor {@link Violation.Exceeded}. */
+    /**
+     * The violation of a verdict, which is neither {@link Plain#CONTRADICTION} nor
+     * {@link Violation.Exceeded}.
+     */
     public static Violation of(Verdict verdict, Dossier run) {
         return verdict.violation() instanceof Violation.Exceeded(Subject subject)
                 ? ofMeasure(subject, run)
@@ -39,7 +42,9 @@ public final class Violations {
             case Violation.Elections elections -> elections.shard();
             default -> null;
         };
-        return run.parts().stream().filter(part -> part.shard().name().equals(shard)).findFirst()
+        return run.parts().stream()
+                .filter(part -> part.shard().name().equals(shard))
+                .findFirst()
                 .or(() -> violation.wrong().map(run::part))
                 .orElseGet(() -> run.part(verdict));
     }

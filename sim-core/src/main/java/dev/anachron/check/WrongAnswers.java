@@ -22,14 +22,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the change that a wrong answer should have shown, and any earlier read that it contradicts. Stories and pictures start from the result. */
+/**
+ * Finds the change that a wrong answer should have shown, and any earlier read that it contradicts.
+ * Stories and pictures start from the result.
+ */
 public final class WrongAnswers {
     private final Operation answer;
     private final List<Operation> blamed;
     private final Dossier part;
     private final WriteOrder order;
 
-    /** Since when the answer was stale, as measured. A story must not name a change from before that. */
+    /**
+     * Since when the answer was stale, as measured. A story must not name a change from before
+     * that.
+     */
     private final long staleSinceNanos;
 
     /** The committed changes that the answer lacks. */
@@ -65,7 +71,8 @@ public final class WrongAnswers {
     }
 
     /**
-     * Explains a wrong answer. Prefers a change that the verdict names, then one that an earlier read had shown, then any that was committed.
+     * Explains a wrong answer. Prefers a change that the verdict names, then one that an earlier
+     * read had shown, then any that was committed.
      *
      * @param blamed the operations of the verdict
      */
@@ -77,9 +84,12 @@ public final class WrongAnswers {
         Optional<Operation> observed = ObservedStaleness.firstMissed(answer, part)
                 .filter(write ->
                         !(write.command() instanceof Command.Add) || Operations.sum(answer) == 0);
-        Optional<Operation> named = earlier.stream().filter(this::isLackedChange).findFirst();
+        Optional<Operation> named =
+                earlier.stream().filter(this::isLackedChange).findFirst();
         // The last blamed read, if the answer differs from it.
-        Operation before = earlier.stream().filter(Operation::isRead).reduce((_, later) -> later)
+        Operation before = earlier.stream()
+                .filter(Operation::isRead)
+                .reduce((_, later) -> later)
                 .filter(read -> !part.kind(answer).shows(read.value(), answer.value()))
                 .orElse(null);
         if (named.isEmpty() && before != null) {
@@ -104,7 +114,10 @@ public final class WrongAnswers {
                 .orElseGet(this::withoutAcknowledgedChange);
     }
 
-    /** The first acknowledged write that the answer misses, whether the nodes' commits or the history alone show that. */
+    /**
+     * The first acknowledged write that the answer misses, whether the nodes' commits or the
+     * history alone show that.
+     */
     private Optional<Operation> firstAcknowledged(Optional<Operation> observed) {
         Optional<Operation> committed = nameable.stream()
                 .flatMap(commit -> acknowledgedChange(commit.entry(), commit.command()).stream())
@@ -114,7 +127,10 @@ public final class WrongAnswers {
                 .min(Comparator.comparingLong(Operation::returnedNanos));
     }
 
-    /** The answer lacks an acknowledged write. An earlier read is named only if the same client had seen something newer. */
+    /**
+     * The answer lacks an acknowledged write. An earlier read is named only if the same client had
+     * seen something newer.
+     */
     private WrongAnswer lackingWrite(Operation write, @Nullable Operation before) {
         boolean wentBack = before != null && isOlderThanRead(before) && before.sameClient(answer);
         return new WrongAnswer(
@@ -165,7 +181,10 @@ public final class WrongAnswers {
                 && (!answer.isRead() || operation.returnedNanos() >= staleSinceNanos);
     }
 
-    /** Whether the answer does not show a change that had been acknowledged: by its items, or else by the order of versions. */
+    /**
+     * Whether the answer does not show a change that had been acknowledged: by its items, or else
+     * by the order of versions.
+     */
     private boolean lacks(Operation change) {
         return switch (change.command()) {
             case Command.Insert insert ->
@@ -209,7 +228,10 @@ public final class WrongAnswers {
                 .orElse(null);
     }
 
-    /** The change that put an item into what an earlier read returned, or else the one that made its version. */
+    /**
+     * The change that put an item into what an earlier read returned, or else the one that made its
+     * version.
+     */
     private @Nullable Change changeShownBy(Operation read, @Nullable Value item) {
         Optional<Operation> inserted = part.history().operations().stream()
                 .filter(operation -> operation.ok()

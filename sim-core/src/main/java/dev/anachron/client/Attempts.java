@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** Records when a client sent each attempt of one request, and which ones were refused. Attempts count from 1; usually there is only one. */
+/**
+ * Records when a client sent each attempt of one request, and which ones were refused. Attempts
+ * count from 1; usually there is only one.
+ */
 final class Attempts {
     private static final long[] NONE = {};
 
@@ -32,7 +35,10 @@ final class Attempts {
         return count;
     }
 
-    /** The time at which this attempt was sent. If a response names an attempt that does not exist, the first one counts. */
+    /**
+     * The time at which this attempt was sent. If a response names an attempt that does not exist,
+     * the first one counts.
+     */
     long sentNanos(long attempt) {
         return attempt <= 1 || attempt > count ? firstNanos : furtherNanos[(int) attempt - 2];
     }

@@ -15,13 +15,19 @@ import org.jspecify.annotations.Nullable;
  * so that a long wait costs no events.
  */
 final class Backlog {
-    /** Each request that {@link #removeAll} leaves in the queue delays the next scan by this much, so a long backlog is rarely scanned. */
+    /**
+     * Each request that {@link #removeAll} leaves in the queue delays the next scan by this much,
+     * so a long backlog is rarely scanned.
+     */
     private static final long PAUSE_PER_REQUEST_NANOS = SimTime.MILLI / 10;
 
     /** A node has served a repeated request, which was sent to it and answered at these times. */
     record Found(NodeId node, long sentNanos, long answeredNanos) {}
 
-    /** The waiting requests by their place. The last one searches next: the newest, since the oldest would be given up before it got far. */
+    /**
+     * The waiting requests by their place. The last one searches next: the newest, since the oldest
+     * would be given up before it got far.
+     */
     private final NavigableMap<Long, PendingOperation> waiting = new TreeMap<>();
 
     private long lastPlace;

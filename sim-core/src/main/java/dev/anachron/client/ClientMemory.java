@@ -23,7 +23,10 @@ final class ClientMemory {
     private final ClientContext context;
     private final Sessions sessions;
 
-    /** By object, the newest versions that the client has read and written. Only for stores without a log position that covers all objects. */
+    /**
+     * By object, the newest versions that the client has read and written. Only for stores without
+     * a log position that covers all objects.
+     */
     private final SortedMap<String, Marker> markers = new TreeMap<>();
 
     /** For each object, the versions that the client's next change replaces. */
@@ -43,13 +46,19 @@ final class ClientMemory {
         this.optimisticView = new OptimisticView(rules.optimisticNanos());
     }
 
-    /** The session for a new request. The requests of an open client overlap, so each searches for a node on its own. */
+    /**
+     * The session for a new request. The requests of an open client overlap, so each searches for a
+     * node on its own.
+     */
     Session sessionFor(String key) {
         Session session = sessions.of(key);
         return settings.insistence().open() ? session.forOneRequest() : session;
     }
 
-    /** The next serial number. With dotted version vectors, all connections count together, so that the store can order the client's writes. */
+    /**
+     * The next serial number. With dotted version vectors, all connections count together, so that
+     * the store can order the client's writes.
+     */
     long serialAfter(long ofConnection, String key) {
         if (!settings.insistence().open() || !context.service(key).dottedVersions()) {
             return ofConnection + 1;
@@ -59,8 +68,9 @@ final class ClientMemory {
     }
 
     /**
-     * The oldest version that a read may return, by the client's {@code guarantee}. The level {@code session} implies a causal one.
-     * Without a log, that session's changes carry the version, too, so that the store orders them after it.
+     * The oldest version that a read may return, by the client's {@code guarantee}. The level
+     * {@code session} implies a causal one. Without a log, that session's changes carry the
+     * version, too, so that the store orders them after it.
      */
     Version atLeast(Command command, ConsistencyLevel level, Session session) {
         if (!command.readsOnly() && !context.service(command.key()).hasSessionsPerObject()) {
@@ -80,8 +90,9 @@ final class ClientMemory {
     }
 
     /**
-     * The timestamp of a change, which is above the client's earlier ones (Cassandra's AtomicTimestampGenerator) and its token.
-     * Paxos and counters take none, since their order must come from the nodes.
+     * The timestamp of a change, which is above the client's earlier ones (Cassandra's
+     * AtomicTimestampGenerator) and its token. Paxos and counters take none, since their order must
+     * come from the nodes.
      */
     long timestampNanos(Command command, ConsistencyLevel level, Version token) {
         if (!settings.rules().stamps()
@@ -121,7 +132,10 @@ final class ClientMemory {
         }
     }
 
-    /** Forgets the version that a read demanded, since the store has lost it. If an overlapping read has already reset it, nothing changes. */
+    /**
+     * Forgets the version that a read demanded, since the store has lost it. If an overlapping read
+     * has already reset it, nothing changes.
+     */
     void onTokenLost(PendingOperation read) {
         Request request = read.request;
         if (request.atLeast().equals(atLeast(request.command(), request.level(), read.session))) {

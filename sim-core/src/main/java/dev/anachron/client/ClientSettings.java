@@ -32,7 +32,10 @@ public record ClientSettings(
         long timeoutNanos,
         Insistence insistence,
         Active active) {
-    /** A client that is always active, waits for each answer, and does not pause between two attempts. */
+    /**
+     * A client that is always active, waits for each answer, and does not pause between two
+     * attempts.
+     */
     public ClientSettings(
             NodeId id,
             List<NodeId> sees,
@@ -114,8 +117,9 @@ public record ClientSettings(
     /** When a client issues the next operation. */
     public sealed interface Pace {
         /**
-         * At random instants with this average number per second. If the client still waits for an answer, it skips the
-         * instant, gives up the old operation or uses a further connection, as {@link Insistence} sets.
+         * At random instants with this average number per second. If the client still waits for an
+         * answer, it skips the instant, gives up the old operation or uses a further connection, as
+         * {@link Insistence} sets.
          */
         record Rate(double perSecond) implements Pace {}
 

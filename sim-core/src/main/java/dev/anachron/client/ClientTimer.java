@@ -8,7 +8,10 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The timers of a {@link Client}. It has at most one operation under way, so one timer of each kind is enough. */
+/**
+ * The timers of a {@link Client}. It has at most one operation under way, so one timer of each kind
+ * is enough.
+ */
 public sealed interface ClientTimer extends Timer {
     /** The timers that clients set, with or without a session. */
     List<Class<? extends Timer>> ALL = List.of(

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks which nodes may still hold a copy of one request: it was sent to them, and neither answered nor lost. A client need not resend such a copy. */
+/**
+ * Tracks which nodes may still hold a copy of one request: it was sent to them, and neither
+ * answered nor lost. A client need not resend such a copy.
+ */
 final class Copies {
     /** The latest copy for one node, with the {@link Tcp#mark} of its sending. */
     record Copy(NodeId node, long attempt, long mark) {}
@@ -23,7 +26,9 @@ final class Copies {
         outstanding.removeIf(copy -> copy.node.equals(node));
     }
 
-    /** The node has answered. If it was sent no copy, it answers for the node that got this attempt. */
+    /**
+     * The node has answered. If it was sent no copy, it answers for the node that got this attempt.
+     */
     void answered(NodeId node, long attempt) {
         if (at(node) != null) {
             remove(node);

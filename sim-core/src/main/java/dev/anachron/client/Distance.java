@@ -16,7 +16,10 @@ public record Distance(long roundTripNanos, String region, boolean remote) {
     static final Comparator<Distance> ORDER =
             Comparator.comparing(Distance::remote).thenComparingLong(Distance::roundTripNanos);
 
-    /** Whether this node is in the region of a nearer one. Without regions, up to twice the round trip counts as that. */
+    /**
+     * Whether this node is in the region of a nearer one. Without regions, up to twice the round
+     * trip counts as that.
+     */
     boolean isBeside(Distance nearer) {
         return region.equals(nearer.region)
                 && (!region.isEmpty() || roundTripNanos / 2 <= nearer.roundTripNanos);

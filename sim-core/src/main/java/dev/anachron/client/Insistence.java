@@ -22,18 +22,24 @@ public record Insistence(
         boolean repeatsChanges,
         boolean defaultRetry,
         boolean patient) {
-    /** The client has one connection, waits for an answer, and repeats reads and writes without a pause. */
+    /**
+     * The client has one connection, waits for an answer, and repeats reads and writes without a
+     * pause.
+     */
     public static final Insistence USUAL =
             new Insistence(true, 0, false, false, true, false, false);
 
-    /** Whether silence alone never makes the client send a second copy to a node; see {@link Retries}. */
+    /**
+     * Whether silence alone never makes the client send a second copy to a node; see
+     * {@link Retries}.
+     */
     public boolean sparesSilentNodes() {
         return defaultRetry && !speculates;
     }
 
     /**
-     * A random pause before the next attempt, which may be twice as long after each attempt (Brooker, "Exponential backoff and
-     * jitter", 2015).
+     * A random pause before the next attempt, which may be twice as long after each attempt
+     * (Brooker, "Exponential backoff and jitter", 2015).
      */
     long pauseNanos(long attempt, long retryNanos, RandomStream random) {
         long longest = retryNanos;

@@ -4,7 +4,10 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 
-/** Begins every read at the leader, however often it has been silent. It applies only to reads that any node can serve. */
+/**
+ * Begins every read at the leader, however often it has been silent. It applies only to reads that
+ * any node can serve.
+ */
 record LeaderFirst() implements ReadPolicy {
     /** HBase's hbase.client.primaryCallTimeout.get. */
     static final long WAIT_NANOS = SimTime.millis(10);

@@ -15,12 +15,18 @@ import org.jspecify.annotations.Nullable;
 record LockLease(long token, long endsNanos) {
     static final LockLease NONE = new LockLease(Command.Write.NO_TOKEN, Long.MIN_VALUE);
 
-    /** The lock after a grant. Its lease counts from the request, which was sent before the lease began, never from the answer. */
+    /**
+     * The lock after a grant. Its lease counts from the request, which was sent before the lease
+     * began, never from the answer.
+     */
     static LockLease of(Value.Grant grant, long askedNanos) {
         return new LockLease(grant.token(), SimTime.plus(askedNanos, grant.leaseNanos()));
     }
 
-    /** The command with the lock's token; null for a write after the end of the lease, by the client's own clock. */
+    /**
+     * The command with the lock's token; null for a write after the end of the lease, by the
+     * client's own clock.
+     */
     @Nullable
     Command with(Command command, long nowNanos) {
         if (command instanceof Command.Release release) {

@@ -2,7 +2,10 @@ package dev.anachron.client;
 
 import dev.anachron.spi.Spelling;
 
-/** How a session remembers the newest log positions that it has seen (its {@link Marker}) if several shards have a log each. */
+/**
+ * How a session remembers the newest log positions that it has seen (its {@link Marker}) if several
+ * shards have a log each.
+ */
 public enum Markers {
     /** One for each shard, since positions in different logs cannot be compared. */
     PER_SHARD,

@@ -8,7 +8,10 @@ import dev.anachron.spi.Response;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Collects the replies to one request until enough of them match, since some nodes may lie (Castro and Liskov, 1999, section 4.1). */
+/**
+ * Collects the replies to one request until enough of them match, since some nodes may lie (Castro
+ * and Liskov, 1999, section 4.1).
+ */
 final class MatchingReplies implements Described {
     private final int needed;
     private final SortedMap<NodeId, Response.Done> byNode = new TreeMap<>();

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one client knows of its nodes: which refused a connection, which nodes left a request unanswered, and when to try
- * these again.
+ * What one client knows of its nodes: which refused a connection, which nodes left a request
+ * unanswered, and when to try these again.
  *
- * <p>A driver tests a silent node in the background. Here a copy of a read does that, which delays no operation. A test by a
- * write risks that write, so it happens less and less often.
+ * <p>A driver tests a silent node in the background. Here a copy of a read does that, which delays
+ * no operation. A test by a write risks that write, so it happens less and less often.
  */
 final class NodeHealth {
     private static final long BETWEEN_READS_NANOS = SimTime.SECOND;
@@ -26,13 +26,19 @@ final class NodeHealth {
 
     /** Why a client avoids a node. */
     private enum State {
-        /** The node's machine refused a connection. Trying again risks nothing, since a refused request never runs. */
+        /**
+         * The node's machine refused a connection. Trying again risks nothing, since a refused
+         * request never runs.
+         */
         REFUSING,
         /** The node left a write unanswered, and no read has tested it yet. */
         MISSED_WRITE,
         /** The first read since that write is testing it. */
         TESTING,
-        /** The node then answered a read, so only writes fail, as at a coordinator that is cut off from its quorum. */
+        /**
+         * The node then answered a read, so only writes fail, as at a coordinator that is cut off
+         * from its quorum.
+         */
         READ_ONLY,
         /** The node left a read unanswered, so any answer shows that it is back. */
         SILENT
@@ -91,7 +97,10 @@ final class NodeHealth {
         return connected.isEmpty() ? nodes : connected;
     }
 
-    /** Suspects the silent nodes. If no healthy node is left, none is worse than another, so the client starts again with all. */
+    /**
+     * Suspects the silent nodes. If no healthy node is left, none is worse than another, so the
+     * client starts again with all.
+     */
     void suspect(List<NodeId> silent, List<NodeId> all, boolean byRead) {
         for (NodeId node : silent) {
             Suspicion suspicion = suspected.computeIfAbsent(node, _ -> new Suspicion());
@@ -105,7 +114,10 @@ final class NodeHealth {
         }
     }
 
-    /** Trusts a node again after an answer. If it answered the first read after a failed write, it was never silent, so its writes stay suspect. */
+    /**
+     * Trusts a node again after an answer. If it answered the first read after a failed write, it
+     * was never silent, so its writes stay suspect.
+     */
     void answered(NodeId node) {
         Suspicion suspicion = suspected.get(node);
         if (suspicion != null

@@ -12,20 +12,27 @@ public interface OperationLog {
     /** Records the beginning of an operation; returns its number. */
     int invoked(NodeId client, int process, Command command);
 
-    /** Records the end of an operation. {@code done} and {@code servedBy} are null unless the outcome is {@code OK}. */
+    /**
+     * Records the end of an operation. {@code done} and {@code servedBy} are null unless the
+     * outcome is {@code OK}.
+     */
     void returned(
             int operation,
             Outcome outcome,
             Response.@Nullable Done done,
             @Nullable NodeId servedBy);
 
-    /** Whether the network has made a copy of a request of this operation that may still take effect. */
+    /**
+     * Whether the network has made a copy of a request of this operation that may still take
+     * effect.
+     */
     default boolean hasOpenCopy(NodeId client, long serial) {
         return false;
     }
 
     /**
-     * Whether a request that is due is left out, since the cluster is still starting and it would only pile up.
+     * Whether a request that is due is left out, since the cluster is still starting and it would
+     * only pile up.
      *
      * @param busy whether the client is already waiting for an answer
      */

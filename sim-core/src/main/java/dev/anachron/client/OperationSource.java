@@ -22,7 +22,10 @@ import java.util.Objects;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which operation a {@link Client} invokes next, and when: from its workload, its script or the final reads. */
+/**
+ * Decides which operation a {@link Client} invokes next, and when: from its workload, its script or
+ * the final reads.
+ */
 final class OperationSource {
     /** Null for a client that only follows a script. */
     final @Nullable Workload workload;
@@ -39,13 +42,18 @@ final class OperationSource {
     private LockLease lockLease = LockLease.NONE;
     private boolean inFinalReads;
 
-    /** What the workload does when the timer {@code WorkDone} fires; null unless that timer is set. */
+    /**
+     * What the workload does when the timer {@code WorkDone} fires; null unless that timer is set.
+     */
     private @Nullable LongFunction<ClientStep> afterWork;
 
     /** Null unless the client is open. */
     private transient @Nullable ConnectionPool pool;
 
-    /** Whether this is a further connection of an open client. It has no pace of its own: the pool hands it each operation. */
+    /**
+     * Whether this is a further connection of an open client. It has no pace of its own: the pool
+     * hands it each operation.
+     */
     private transient boolean isFurtherConnection;
 
     OperationSource(

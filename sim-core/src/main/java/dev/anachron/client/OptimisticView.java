@@ -57,7 +57,10 @@ final class OptimisticView {
         }
     }
 
-    /** Whether the view shows this command's value. A client with several connections may have sent a newer write meanwhile. */
+    /**
+     * Whether the view shows this command's value. A client with several connections may have sent
+     * a newer write meanwhile.
+     */
     private static boolean isShown(Command command, Mine ownWrite) {
         return command instanceof Command.Write write && write.value().equals(ownWrite.value());
     }

@@ -12,8 +12,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of each shard to which a client can talk, and their distances. Clients with the same nodes and distances share
- * one object, since there may be many clients and many nodes.
+ * The nodes of each shard to which a client can talk, and their distances. Clients with the same
+ * nodes and distances share one object, since there may be many clients and many nodes.
  */
 public final class Reach {
     private final Map<NodeId, Distance> distances;
@@ -29,9 +29,12 @@ public final class Reach {
         this.distances = distances;
         this.allAlike = distances.values().stream().distinct().count() < 2;
         List<NodeId> ordered = nearestFirst
-                ? seen.stream().sorted(Comparator.comparing(this::distance, Distance.ORDER)).toList()
+                ? seen.stream()
+                        .sorted(Comparator.comparing(this::distance, Distance.ORDER))
+                        .toList()
                 : seen;
-        List<NodeId> routers = ordered.stream().filter(shards.routers()::contains).toList();
+        List<NodeId> routers =
+                ordered.stream().filter(shards.routers()::contains).toList();
         for (Shard shard : shards.all()) {
             byShard.put(shard.name(), routers.isEmpty() ? new ArrayList<>() : routers);
         }

@@ -6,7 +6,10 @@ import dev.anachron.base.SimTime;
 
 import java.util.List;
 
-/** The catalogue of {@link ReadPolicy} values that a scenario can name, each of which decides which node a client asks. */
+/**
+ * The catalogue of {@link ReadPolicy} values that a scenario can name, each of which decides which
+ * node a client asks.
+ */
 public final class ReadPolicies {
     /** The default: the nearest node that can serve the level. */
     public static final ReadPolicy NEAREST = new DriverPolicy(

@@ -19,7 +19,10 @@ public interface ReadPolicy {
     /** The node to ask after {@code asked} did not answer, or answered that it cannot. */
     NodeId next(Session session, NodeId asked, RandomStream random);
 
-    /** The node for a new operation, if only these are worth asking. A policy that ignores failures may choose another. */
+    /**
+     * The node for a new operation, if only these are worth asking. A policy that ignores failures
+     * may choose another.
+     */
     default NodeId among(List<NodeId> nodes, Session session, RandomStream random) {
         return first(session, random);
     }
@@ -29,7 +32,10 @@ public interface ReadPolicy {
         return false;
     }
 
-    /** Whether a node that the client has left for its silence is worth another try, although the current one answers. */
+    /**
+     * Whether a node that the client has left for its silence is worth another try, although the
+     * current one answers.
+     */
     default boolean returnsTo(NodeId previous, NodeId current, Session session) {
         return false;
     }

@@ -16,21 +16,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether an unanswered request is sent again. The connections of a client share one.
  *
- * <p>With {@code repeats: reads}, a change is sent again only after its node has rejected it, or refused the connection.
- * With {@code speculates: false}, that holds for every request until its connection breaks.
+ * <p>With {@code repeats: reads}, a change is sent again only after its node has rejected it, or
+ * refused the connection. With {@code speculates: false}, that holds for every request until its
+ * connection breaks.
  *
- * <p>With an explicit {@code retry}, a request is repeated at that interval. Without it, a {@link SpeculativeRetry} decides
- * if the store has no leader. Otherwise these rules apply, so that a slow store gets no further work:
+ * <p>With an explicit {@code retry}, a request is repeated at that interval. Without it, a
+ * {@link SpeculativeRetry} decides if the store has no leader. Otherwise these rules apply, so that
+ * a slow store gets no further work:
  *
  * <ol>
- * <li>A request that no node has, since its copies were lost or found replicas behind, is repeated, up to ten times.
- * <li>Any other waits in a {@link Backlog}, from which one request in each interval asks a further node.
+ * <li>A request that no node has, since its copies were lost or found replicas behind, is repeated,
+ *     up to ten times.
+ * <li>Any other waits in a {@link Backlog}, from which one request in each interval asks a further
+ *     node.
  * <li>Once a node has served a repeated request, the others follow.
  * <li>A node that surely has the request never gets a second copy.
  * </ol>
  */
 final class Retries {
-    /** Enough for the default timeout. With a longer one, repeating every request of an outage would take quadratic time. */
+    /**
+     * Enough for the default timeout. With a longer one, repeating every request of an outage would
+     * take quadratic time.
+     */
     private static final int ATTEMPTS_WITHOUT_TURN = 10;
 
     private final ClientSettings settings;
@@ -48,7 +55,10 @@ final class Retries {
     /** When each node last sent any response. This is kept from the first backlog on. */
     private final Map<NodeId, Long> heardNanos = new LinkedHashMap<>();
 
-    /** The key of a backlog. Each shard has its own nodes, and a read at a replica need not wait for an election. */
+    /**
+     * The key of a backlog. Each shard has its own nodes, and a read at a replica need not wait for
+     * an election.
+     */
     private record Destination(String shard, boolean leader) {}
 
     Retries(
@@ -79,7 +89,10 @@ final class Retries {
         return current.isRepeatable() && (copy == null || isInDoubt(current, copy));
     }
 
-    /** Whether a copy may be lost. A copy at a router always may, since the router passes a second one to another node or ignores it. */
+    /**
+     * Whether a copy may be lost. A copy at a router always may, since the router passes a second
+     * one to another node or ignores it.
+     */
     private boolean isInDoubt(PendingOperation current, Copy copy) {
         Tcp tcp = context.tcp();
         return (tcp.mayHaveLost(copy.node(), copy.mark())
@@ -87,7 +100,10 @@ final class Retries {
                 && !tcp.isUnderWay(current.request.client(), copy.node());
     }
 
-    /** The nodes to ask now that the retry timer has fired. If there are none, this sets the timer again where needed. */
+    /**
+     * The nodes to ask now that the retry timer has fired. If there are none, this sets the timer
+     * again where needed.
+     */
     List<NodeId> afterTimeout(PendingOperation current, Outbox out) {
         if (!current.isRepeatable()) {
             current.retrySkipped();
@@ -111,7 +127,10 @@ final class Retries {
         return takesTurn(current, backlog) ? search(current, backlog, out) : List.of();
     }
 
-    /** Whether the request must wait for its turn in a backlog. A rejected transaction need not, since its abort has reasons of its own. */
+    /**
+     * Whether the request must wait for its turn in a backlog. A rejected transaction need not,
+     * since its abort has reasons of its own.
+     */
     private boolean needsTurn(PendingOperation current) {
         return !current.copies.isEmpty()
                 || (sparesSilentNodes
@@ -120,7 +139,10 @@ final class Retries {
                         && !(current.request.command() instanceof Command.Transaction));
     }
 
-    /** Returns whether this request may search now. Otherwise it waits in the backlog until it is woken. */
+    /**
+     * Returns whether this request may search now. Otherwise it waits in the backlog until it is
+     * woken.
+     */
     private boolean takesTurn(PendingOperation current, Backlog backlog) {
         boolean hadTurn = current.equals(backlog.searcher) && backlog.movesLeft == 0;
         if (backlog.searcher == null || (hadTurn && backlog.isEmpty())) {
@@ -147,7 +169,10 @@ final class Retries {
         return nodes;
     }
 
-    /** The nodes for the next attempt: one, or in PBFT all replicas, so that they notice a primary that ignores the request. */
+    /**
+     * The nodes for the next attempt: one, or in PBFT all replicas, so that they notice a primary
+     * that ignores the request.
+     */
     private List<NodeId> nextNodes(PendingOperation current, @Nullable NodeId found) {
         NodeId next = chooser.afterTimeout(current, node -> maySend(current, node));
         if (next == null) {
@@ -161,7 +186,10 @@ final class Retries {
                 .toList();
     }
 
-    /** Whether a request should move to the node that has served another. It stays with a node that is only slow, to avoid overloading the next. */
+    /**
+     * Whether a request should move to the node that has served another. It stays with a node that
+     * is only slow, to avoid overloading the next.
+     */
     private boolean shouldMoveTo(PendingOperation current, Found found) {
         Attempts attempts = current.attempts;
         if (found.answeredNanos() < attempts.sentNanos(attempts.count())
@@ -180,7 +208,10 @@ final class Retries {
                 .allMatch(copy -> !wasHeardLately(copy.node()) || isInDoubt(current, copy));
     }
 
-    /** Whether the backlog shrinks without retries, as when PBFT replicas pass requests to a new primary, which copies would only flood. */
+    /**
+     * Whether the backlog shrinks without retries, as when PBFT replicas pass requests to a new
+     * primary, which copies would only flood.
+     */
     private boolean drains(@Nullable Backlog backlog) {
         return backlog != null && backlog.servedNanos > nowNanos() - settings.retryNanos();
     }
@@ -216,7 +247,10 @@ final class Retries {
                 .forEach(other -> wake(other, delayNanos));
     }
 
-    /** A waiting request whose last copy is gone is repeated in its own rhythm, so that a crash does not wake all at once. */
+    /**
+     * A waiting request whose last copy is gone is repeated in its own rhythm, so that a crash does
+     * not wake all at once.
+     */
     void onCopyGone(PendingOperation current) {
         Backlog backlog = current.backlog();
         if (!needsTurn(current) && backlog != null && backlog.remove(current)) {

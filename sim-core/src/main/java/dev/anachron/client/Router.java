@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A router as a separate process, like MongoDB's mongos: clients know only the router, not the
  * shards. It passes each request to the shard that keeps the object, and passes the answer back.
- * Requests and answers contain what the session has seen. So a crash of the router loses no session guarantee. The
- * router sets no timers: after a timeout, the client retries. For a client that
+ * Requests and answers contain what the session has seen. So a crash of the router loses no session
+ * guarantee. The router sets no timers: after a timeout, the client retries. For a client that
  * {@linkplain Insistence#sparesSilentNodes spares silent nodes}, the router does so, too.
  *
- * <p>If a replica is behind, the router tries another, whatever the client's {@code when-behind}. The trace marks a
- * request forwarded for alice with {@code of alice}.
+ * <p>If a replica is behind, the router tries another, whatever the client's {@code when-behind}.
+ * The trace marks a request forwarded for alice with {@code of alice}.
  */
 public final class Router implements Node {
     private final NodeContext context;
@@ -157,7 +157,10 @@ public final class Router implements Node {
                 && insistence.apply(passed.request.client().owner()).sparesSilentNodes();
     }
 
-    /** The policy for a request, as in a client's library: operations that a leader must order or confirm go to the leader. */
+    /**
+     * The policy for a request, as in a client's library: operations that a leader must order or
+     * confirm go to the leader.
+     */
     private ReadPolicy policyFor(Request request) {
         boolean anyReplica =
                 request.command().readsOnly() && !request.level().equals(ConsistencyLevel.STRONG);

@@ -9,8 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data that a client keeps between operations on the nodes of one shard. Each request of an open client has a
- * {@linkplain #forOneRequest view} of it, with its own place in the search for a node.
+ * The data that a client keeps between operations on the nodes of one shard. Each request of an
+ * open client has a {@linkplain #forOneRequest view} of it, with its own place in the search for a
+ * node.
  */
 public final class Session {
     private static final long NEVER = Long.MIN_VALUE;
@@ -29,13 +30,17 @@ public final class Session {
 
     // The other fields are used only in the whole session.
 
-    /** {@link NodeChooser} keeps its order of the reachable nodes here, since each request needs it. */
+    /**
+     * {@link NodeChooser} keeps its order of the reachable nodes here, since each request needs it.
+     */
     transient @Nullable List<NodeId> nearestFirst;
 
     private long lastWriteNanos = NEVER;
     private boolean leaderOnly;
 
-    /** When the client sent the first of the requests to the leader that it has given up in a row. */
+    /**
+     * When the client sent the first of the requests to the leader that it has given up in a row.
+     */
     long silentSinceNanos = SimTime.NEVER;
 
     /** When a leader last served a request. That matters only to requests that overlap it. */

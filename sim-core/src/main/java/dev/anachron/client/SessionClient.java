@@ -69,14 +69,20 @@ public final class SessionClient implements Node {
     private Link link = Link.NONE;
     private long sessions;
 
-    /** Numbers the requests to connect. It grows whenever an earlier request is out of date about what the client has seen and watches. */
+    /**
+     * Numbers the requests to connect. It grows whenever an earlier request is out of date about
+     * what the client has seen and watches.
+     */
     private long connections;
 
     private long timeoutNanos;
     private long heardNanos;
     /** The latest state of the service that the client has seen. */
     private Version seen = Version.NONE;
-    /** The changes that it was told of on this connection. A duplicate must not make up for one that was lost. */
+    /**
+     * The changes that it was told of on this connection. A duplicate must not make up for one that
+     * was lost.
+     */
     private final Set<Changed> told = new LinkedHashSet<>();
 
     private final List<Watch> watches = new ArrayList<>();
@@ -116,7 +122,10 @@ public final class SessionClient implements Node {
         this.process = context.number();
     }
 
-    /** Clients that see all servers are spread over them; others begin with the first one that they name. */
+    /**
+     * Clients that see all servers are spread over them; others begin with the first one that they
+     * name.
+     */
     private boolean seesAll() {
         return settings.sees().equals(context.shards().all().getFirst().nodes());
     }
@@ -223,7 +232,10 @@ public final class SessionClient implements Node {
         }
     }
 
-    /** Passes an answer to the recipe. If the answer shows a watched change whose notification was lost, the recipe is notified first. */
+    /**
+     * Passes an answer to the recipe. If the answer shows a watched change whose notification was
+     * lost, the recipe is notified first.
+     */
     private void onAnswer(ZnodeRequest asked, Response.Done done, Outbox out) {
         boolean children = asked.verb() == Verb.CHILDREN;
         if (asked.readsOnly()) {
@@ -361,7 +373,10 @@ public final class SessionClient implements Node {
         out.setTimer(ClientTimer.RETRY_DUE, settings.retryNanos());
     }
 
-    /** Drops the unanswered requests and their timers. A dropped request may still have taken effect. */
+    /**
+     * Drops the unanswered requests and their timers. A dropped request may still have taken
+     * effect.
+     */
     private void dropRequests(Outbox out) {
         waiting = null;
         questions.clear();

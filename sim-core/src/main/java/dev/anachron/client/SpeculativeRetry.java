@@ -4,12 +4,16 @@ import dev.anachron.base.SimTime;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
 
-/** Decides when an overdue read goes to a second node, for a client that repeats no write. A budget limits these retries, so
- * that they cannot overload a slow store. */
+/**
+ * Decides when an overdue read goes to a second node, for a client that repeats no write. A budget
+ * limits these retries, so that they cannot overload a slow store.
+ */
 final class SpeculativeRetry {
     private static final long WAIT_AT_LEAST_NANOS = SimTime.millis(100);
 
-    /** The retry budget: ten answered reads earn one retry, and at most ten retries can be saved. */
+    /**
+     * The retry budget: ten answered reads earn one retry, and at most ten retries can be saved.
+     */
     private static final int ANSWERS_PER_RETRY = 10;
 
     private static final int CREDIT_AT_MOST = ANSWERS_PER_RETRY * ANSWERS_PER_RETRY;
@@ -19,7 +23,10 @@ final class SpeculativeRetry {
 
     private int credit = CREDIT_AT_MOST;
 
-    /** Whether two nodes can work on it at once. Two copies of a serial read would outbid each other. */
+    /**
+     * Whether two nodes can work on it at once. Two copies of a serial read would outbid each
+     * other.
+     */
     static boolean isHarmless(Request request) {
         return request.command().readsOnly() && !request.level().equals(ConsistencyLevel.SERIAL);
     }

@@ -37,8 +37,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the parts of one run, starts it and collects its result. Random streams are named after the part that draws from them:
- * {@code link/n1→n2}, {@code node/n3}, {@code client/c1}, {@code disk/n2}, {@code handler/n2}, {@code fault/2000000000ns}.
+ * Connects the parts of one run, starts it and collects its result. Random streams are named after
+ * the part that draws from them: {@code link/n1→n2}, {@code node/n3}, {@code client/c1},
+ * {@code disk/n2}, {@code handler/n2}, {@code fault/2000000000ns}.
  */
 final class Kernel implements ProcessContext.Supervisor {
     final Setup setup;
@@ -211,7 +212,10 @@ final class Kernel implements ProcessContext.Supervisor {
         }
     }
 
-    /** Tells the sockets of a crash. If no node of a shard runs any more, its pauses count as having an effect, even without a request. */
+    /**
+     * Tells the sockets of a crash. If no node of a shard runs any more, its pauses count as having
+     * an effect, even without a request.
+     */
     @Override
     public void stopped(SimProcess process) {
         if (!process.life.isUp()) {

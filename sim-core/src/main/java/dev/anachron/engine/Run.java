@@ -53,7 +53,10 @@ public record Run(
         return with(trace.with(measured));
     }
 
-    /** This run with the hash and the number of events of its kept beginning, which a replay compares. */
+    /**
+     * This run with the hash and the number of events of its kept beginning, which a replay
+     * compares.
+     */
     Run continuing(Run kept) {
         return new Run(
                 seed,

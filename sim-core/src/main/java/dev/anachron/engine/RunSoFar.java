@@ -15,7 +15,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run that ends at some moment, with the state in which its world is then. Nothing in it depends on later events.
+ * A run that ends at some moment, with the state in which its world is then. Nothing in it depends
+ * on later events.
  *
  * @param inFlight the messages that can be intercepted, in the order of sending
  * @param faults those that have begun and have not ended

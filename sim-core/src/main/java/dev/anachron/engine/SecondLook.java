@@ -38,7 +38,10 @@ public final class SecondLook {
         return onDemand(stores, setup, seed, overseer, null);
     }
 
-    /** As {@link #onDemand}, for a search: an observer sees the run and may end it early. The run has no valid hash, which saves time. */
+    /**
+     * As {@link #onDemand}, for a search: an observer sees the run and may end it early. The run
+     * has no valid hash, which saves time.
+     */
     public static Run observed(Setup setup, long seed, LongConsumer overseer, Observer observer) {
         return onDemand(TraceStore::inMemory, setup, seed, overseer, observer);
     }
@@ -148,7 +151,10 @@ public final class SecondLook {
         return run;
     }
 
-    /** Whether the repetition equals the run. It simulates up to the run's first recorded hash after this moment, and compares that hash. */
+    /**
+     * Whether the repetition equals the run. It simulates up to the run's first recorded hash after
+     * this moment, and compares that hash.
+     */
     private static boolean repeats(Kernel kernel, Run run, long untilNanos) {
         List<PrefixHash> known = run.trace().aftermath().prefixHashes();
         int next = BinarySearch.firstIndex(known, prefix -> prefix.atNanos() > untilNanos);

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a set-up and a seed into a {@link Run}. The same set-up and seed make the same run on every machine. Options say
- * where the trace is kept and who may stop the run:
+ * Turns a set-up and a seed into a {@link Run}. The same set-up and seed make the same run on every
+ * machine. Options say where the trace is kept and who may stop the run:
  *
  * <pre>{@code
  * Run run = Simulation.run(setup, 7);
@@ -82,25 +82,34 @@ public final class Simulation {
         return new Simulation(setup, seed, null, overseer, turn, maxWatchedEvents, listener);
     }
 
-    /** The overseer gets the number of events before each event, and can stop the run by throwing. It is skipped while a storm builds up. */
+    /**
+     * The overseer gets the number of events before each event, and can stop the run by throwing.
+     * It is skipped while a storm builds up.
+     */
     public Simulation overseenBy(LongConsumer other) {
         return new Simulation(setup, seed, stores, other, turn, maxWatchedEvents, listener);
     }
 
-    /** Runs as before up to the turn, and differently from then on. A message that is under way still arrives as planned. */
+    /**
+     * Runs as before up to the turn, and differently from then on. A message that is under way
+     * still arrives as planned.
+     */
     public Simulation turning(Turn at) {
         return new Simulation(setup, seed, stores, overseer, at, maxWatchedEvents, listener);
     }
 
     /**
-     * Also records the states of the nodes, unless the trace gets longer than this. It saves the second run of
-     * {@link SecondLook#watched}.
+     * Also records the states of the nodes, unless the trace gets longer than this. It saves the
+     * second run of {@link SecondLook#watched}.
      */
     public Simulation watchedUpTo(long events) {
         return new Simulation(setup, seed, stores, overseer, turn, events, listener);
     }
 
-    /** After each few thousand events this listener hears the time that the run has reached, in nanoseconds. */
+    /**
+     * After each few thousand events this listener hears the time that the run has reached, in
+     * nanoseconds.
+     */
     public Simulation telling(LongConsumer other) {
         return new Simulation(setup, seed, stores, overseer, turn, maxWatchedEvents, other);
     }
@@ -145,7 +154,9 @@ public final class Simulation {
         };
     }
 
-    /** Allows only a limited number of recorded states, so that a long run does not fill the memory. */
+    /**
+     * Allows only a limited number of recorded states, so that a long run does not fill the memory.
+     */
     private static final class Patience implements LongPredicate {
         private long remaining;
 

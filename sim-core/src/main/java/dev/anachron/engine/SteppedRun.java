@@ -19,8 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A run whose caller advances its time and adds events from outside. With it, the clients, links and faults of a scenario can
- * act on real servers.
+ * A run whose caller advances its time and adds events from outside. With it, the clients, links
+ * and faults of a scenario can act on real servers.
  */
 public final class SteppedRun {
 
@@ -62,7 +62,9 @@ public final class SteppedRun {
         kernel.transport.deliverLocally(kernel.processes.get(node), message);
     }
 
-    /** How long a message would travel now; {@link SimTime#NEVER} if a fault would lose or hold it. */
+    /**
+     * How long a message would travel now; {@link SimTime#NEVER} if a fault would lose or hold it.
+     */
     public long transitNanos(NodeId from, NodeId to, Message message) {
         Link link = links.computeIfAbsent(
                 new Topology.Link(from, to), _ -> kernel.transport.network.link(from, to));

@@ -18,7 +18,10 @@ public record Causes(Subject measure, List<Rerun> reruns) {
     /** No other run was made. */
     public static final Causes UNKNOWN = new Causes(Subject.NONE, List.of());
 
-    /** The result of one repetition, without these faults (each named by the event that began it) and with correct clocks on these nodes. */
+    /**
+     * The result of one repetition, without these faults (each named by the event that began it)
+     * and with correct clocks on these nodes.
+     */
     public record Rerun(
             List<FaultChanged> faults, List<NodeId> clocks, Status status, Measurement result) {}
 }

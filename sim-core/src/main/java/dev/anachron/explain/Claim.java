@@ -17,7 +17,10 @@ public sealed interface Claim
     /** The moment to which the claim refers. */
     long atNanos();
 
-    /** Whether the claim looks beyond the story, and so may refer to a moment long after the story's violation. */
+    /**
+     * Whether the claim looks beyond the story, and so may refer to a moment long after the story's
+     * violation.
+     */
     default boolean isBesideStory() {
         return this instanceof Conclusion.Furthest
                 || this instanceof Conclusion.Stalest

@@ -10,7 +10,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The last claim of a story, which states the damage, such as a lost write or a stale read. A <i>change</i> is any write, addition or deletion. */
+/**
+ * The last claim of a story, which states the damage, such as a lost write or a stale read. A
+ * <i>change</i> is any write, addition or deletion.
+ */
 public sealed interface Conclusion extends Claim {
     /** A conclusion about one operation of a client. */
     sealed interface AboutOperation extends Conclusion, OfOperation {}
@@ -60,7 +63,10 @@ public sealed interface Conclusion extends Claim {
     /** Each of two changes was answered by a node that had never received the other change. */
     record Apart(long atNanos, Operation operation, Operation other) implements AboutOperation {}
 
-    /** Two clients took one name: a client's read ({@code look}) found it free before the {@code other} write was done, and then it wrote, too. */
+    /**
+     * Two clients took one name: a client's read ({@code look}) found it free before the
+     * {@code other} write was done, and then it wrote, too.
+     */
     record BothTook(long atNanos, Operation operation, Operation look, Operation other)
             implements AboutOperation {}
 
@@ -75,20 +81,27 @@ public sealed interface Conclusion extends Claim {
     record TookEffectLate(long atNanos, Operation operation, Operation missed, Operation found)
             implements AboutOperation {}
 
-    /** Two reads differed, although the last change of their object had ended this long before both. */
+    /**
+     * Two reads differed, although the last change of their object had ended this long before both.
+     */
     record Diverged(long atNanos, Operation operation, Operation other, long quietNanos)
             implements AboutOperation {}
 
     /** A read returned a value that no client had asked to write. */
     record Unwritten(long atNanos, Operation operation) implements AboutOperation {}
 
-    /** A read of a counter was below the sum of the additions that had been acknowledged before it. */
+    /**
+     * A read of a counter was below the sum of the additions that had been acknowledged before it.
+     */
     record ShortSum(long atNanos, Operation operation, long least) implements AboutOperation {}
 
     /** A fault altered the answer on its way to the client. */
     record Altered(long atNanos, Operation operation) implements AboutOperation {}
 
-    /** No store with a single copy could have given this answer, and no more specific conclusion fits. */
+    /**
+     * No store with a single copy could have given this answer, and no more specific conclusion
+     * fits.
+     */
     record Unexplained(long atNanos, Operation operation) implements AboutOperation {}
 
     /**
@@ -99,7 +112,8 @@ public sealed interface Conclusion extends Claim {
     record Empty(long atNanos, Operation operation, Operation deletion) implements AboutOperation {}
 
     /**
-     * A write arrived after its lock had gone to another client, or an older write came after a newer one.
+     * A write arrived after its lock had gone to another client, or an older write came after a
+     * newer one.
      *
      * @param successor the client that had the lock after the late writer
      * @param both whether the successor had written, too
@@ -115,7 +129,9 @@ public sealed interface Conclusion extends Claim {
     /** Facts contradict an invariant; the last one broke it. */
     record Broken(long atNanos, List<Noted> facts) implements Conclusion {}
 
-    /** An extra remark: of all reads in the run, this one went back furthest behind an earlier read. */
+    /**
+     * An extra remark: of all reads in the run, this one went back furthest behind an earlier read.
+     */
     record Furthest(long atNanos, Operation operation, Operation before)
             implements AboutOperation {}
 

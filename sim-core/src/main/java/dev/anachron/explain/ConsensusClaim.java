@@ -10,9 +10,15 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a story about Raft, Paxos or a similar protocol: how nodes elected, proposed, accepted and committed, rightly or wrongly. */
+/**
+ * The steps of a story about Raft, Paxos or a similar protocol: how nodes elected, proposed,
+ * accepted and committed, rightly or wrongly.
+ */
 public sealed interface ConsensusClaim extends Claim {
-    /** A claim about a decision of one node; {@link #noted()} is the trace event that records the decision. */
+    /**
+     * A claim about a decision of one node; {@link #noted()} is the trace event that records the
+     * decision.
+     */
     sealed interface Decision extends ConsensusClaim {
         Noted noted();
     }
@@ -111,7 +117,10 @@ public sealed interface ConsensusClaim extends Claim {
             boolean saved,
             long crashNanos,
             @Nullable FaultChanged fault) implements Decision {
-        /** Whether the data was in a buffer of the process, so that a crash without a power cut lost it. */
+        /**
+         * Whether the data was in a buffer of the process, so that a crash without a power cut lost
+         * it.
+         */
         public boolean wasInProcess() {
             return fault != null && !fault.description().type().strikesDisks();
         }
@@ -120,8 +129,10 @@ public sealed interface ConsensusClaim extends Claim {
     /**
      * A node removed an entry because of a message that did not justify it.
      *
-     * @param outdated whether the message was of an earlier epoch than the node; otherwise its sender had the entry, too
-     * @param compacted whether the node took a snapshot of its own then, which is the reason instead of the message
+     * @param outdated whether the message was of an earlier epoch than the node; otherwise its
+     *     sender had the entry, too
+     * @param compacted whether the node took a snapshot of its own then, which is the reason
+     *     instead of the message
      */
     record Removed(
             long atNanos,
@@ -132,25 +143,40 @@ public sealed interface ConsensusClaim extends Claim {
             boolean compacted)
             implements Decision {}
 
-    /** Because of a message, a node executed an entry or appended behind it, although the sender did not have that entry. */
+    /**
+     * Because of a message, a node executed an entry or appended behind it, although the sender did
+     * not have that entry.
+     */
     record KeptConflictingEntry(long atNanos, Noted noted, Fact.Append entry, Delivered message)
             implements Decision {}
 
-    /** A node appended an entry at the wrong place: the message had given the entry this {@code index}. */
+    /**
+     * A node appended an entry at the wrong place: the message had given the entry this
+     * {@code index}.
+     */
     record Misplaced(long atNanos, Noted noted, Delivered message, long index)
             implements Decision {}
 
-    /** A node was appointed to lead, although the appointing node or a voter had a newer log. The versions are the last entries of both logs. */
+    /**
+     * A node was appointed to lead, although the appointing node or a voter had a newer log. The
+     * versions are the last entries of both logs.
+     */
     record PassedOver(long atNanos, Noted noted, NodeId voter, Version own, Version voters)
             implements Decision {}
 
-    /** A node that had executed its log up to this index executed another entry than the next, or installed an older snapshot. */
+    /**
+     * A node that had executed its log up to this index executed another entry than the next, or
+     * installed an older snapshot.
+     */
     record OutOfOrder(long atNanos, Noted noted, long applied) implements Decision {}
 
     /** A leader answered a read before it had committed an entry of its epoch. */
     record Unready(long atNanos, Noted noted, long epoch) implements Decision {}
 
-    /** A node executed a request again after it had installed a snapshot that included the first execution. */
+    /**
+     * A node executed a request again after it had installed a snapshot that included the first
+     * execution.
+     */
     record Restored(long atNanos, Noted noted, Noted snapshot, Version first) implements Decision {}
 
     /**
@@ -181,7 +207,10 @@ public sealed interface ConsensusClaim extends Claim {
     record Proposed(long atNanos, Noted noted, NodeId proposer, List<NodeId> heard)
             implements Decision {}
 
-    /** A node that had accepted a value replied to a proposer; {@code listed} says whether the reply named that value. */
+    /**
+     * A node that had accepted a value replied to a proposer; {@code listed} says whether the reply
+     * named that value.
+     */
     record Reported(long atNanos, Delivered reply, Noted accepted, boolean listed)
             implements ConsensusClaim {}
 

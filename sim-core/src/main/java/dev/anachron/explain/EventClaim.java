@@ -15,7 +15,10 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a story that each report one event: a fault struck, a node noted a fact, or a client sent a request or got an answer. */
+/**
+ * The steps of a story that each report one event: a fault struck, a node noted a fact, or a client
+ * sent a request or got an answer.
+ */
 public sealed interface EventClaim extends Claim {
     /** An event in the course of one operation of a client. */
     sealed interface AboutOperation extends EventClaim, OfOperation {}
@@ -44,9 +47,11 @@ public sealed interface EventClaim extends Claim {
     record Unaware(long atNanos, Noted own, Noted later) implements EventClaim {}
 
     /**
-     * A node acted on a message that a fault had held, copied or altered, or that had waited while it was paused.
+     * A node acted on a message that a fault had held, copied or altered, or that had waited while
+     * it was paused.
      *
-     * @param next a message of another sender that also waited when the node woke, and that it handled later
+     * @param next a message of another sender that also waited when the node woke, and that it
+     *     handled later
      */
     record Disturbed(
             long atNanos,
@@ -95,7 +100,8 @@ public sealed interface EventClaim extends Claim {
      * A node answered.
      *
      * @param served how the node says that it answered; null if it does not say
-     * @param entry the entry of the node's log that the answer came from; {@link Version#NONE} in a store without a log
+     * @param entry the entry of the node's log that the answer came from; {@link Version#NONE} in a
+     *     store without a log
      */
     record Answered(
             long atNanos,
@@ -106,7 +112,10 @@ public sealed interface EventClaim extends Claim {
             @Nullable Value item)
             implements AboutOperation {}
 
-    /** A read demanded a log position that belongs to another shard. Its client had got that position from the operation {@code source}. */
+    /**
+     * A read demanded a log position that belongs to another shard. Its client had got that
+     * position from the operation {@code source}.
+     */
     record ForeignMarker(
             long atNanos, Operation operation, Version demanded, Operation source, Shards shards)
             implements AboutOperation {}

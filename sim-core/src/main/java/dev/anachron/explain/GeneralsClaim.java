@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a story about the Byzantine generals: which {@link OralMessage orders} they passed on and what they decided, in one instance. */
+/**
+ * The steps of a story about the Byzantine generals: which {@link OralMessage orders} they passed
+ * on and what they decided, in one instance.
+ */
 public sealed interface GeneralsClaim extends Claim {
     /**
      * A general gave an order, or passed one on.
@@ -29,7 +32,10 @@ public sealed interface GeneralsClaim extends Claim {
             List<Sent> orders,
             List<NodeId> omitted)
             implements GeneralsClaim {
-        /** Whether the general sent everyone the same order, and that order is the one that he had heard. */
+        /**
+         * Whether the general sent everyone the same order, and that order is the one that he had
+         * heard.
+         */
         public boolean isLoyal() {
             Stream<Message> all = Stream.concat(
                     orders.stream().map(Sent::message),

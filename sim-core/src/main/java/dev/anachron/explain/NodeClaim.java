@@ -9,7 +9,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 
-/** The steps of a story that fit any protocol, including a user's own: exceptions, refusals, loops of messages and the like. */
+/**
+ * The steps of a story that fit any protocol, including a user's own: exceptions, refusals, loops
+ * of messages and the like.
+ */
 public sealed interface NodeClaim extends Claim {
     /** The logical times of two events do not fit their relation. */
     record Misordered(long atNanos, Noted first, Noted second, Relation relation)
@@ -18,7 +21,9 @@ public sealed interface NodeClaim extends Claim {
         public enum Relation {
             /** The first event is an earlier one of the same node, but its time is not less. */
             SAME_NODE,
-            /** The first event sent the message that the second received, but its time is not less. */
+            /**
+             * The first event sent the message that the second received, but its time is not less.
+             */
             MESSAGE,
             /** Neither event happened before the other, but the time of the first is less. */
             CONCURRENT
@@ -34,7 +39,10 @@ public sealed interface NodeClaim extends Claim {
     /** A node refused a party, and said why. */
     record Refusal(long atNanos, Reason reason) implements NodeClaim {}
 
-    /** The node that answered an operation had received nothing from other nodes since the {@code earlier} operation began on another node. */
+    /**
+     * The node that answered an operation had received nothing from other nodes since the
+     * {@code earlier} operation began on another node.
+     */
     record Unreached(long atNanos, Operation operation, Operation earlier)
             implements NodeClaim, OfOperation {}
 
@@ -46,7 +54,10 @@ public sealed interface NodeClaim extends Claim {
     record SameId(long atNanos, Operation operation, Operation earlier)
             implements NodeClaim, OfOperation {}
 
-    /** At the end of the run, a node had not applied an entry that another one had applied at {@code sinceNanos}. */
+    /**
+     * At the end of the run, a node had not applied an entry that another one had applied at
+     * {@code sinceNanos}.
+     */
     record Lagging(long atNanos, NodeId node, long entry, long sinceNanos) implements NodeClaim {}
 
     /** Of all messages of the run, this many had the commonest type. */

@@ -10,7 +10,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a story about an outage or repeated elections: why clients had to wait, and why leaders changed. */
+/**
+ * The steps of a story about an outage or repeated elections: why clients had to wait, and why
+ * leaders changed.
+ */
 public sealed interface OutageClaim extends Claim
         permits RollCall,
                 OutageClaim.Outage,
@@ -46,7 +49,10 @@ public sealed interface OutageClaim extends Claim
             boolean refused)
             implements OutageClaim {}
 
-    /** A part of an outage in which no fault, process or leader changed, with the claims that explain it, the most important first. */
+    /**
+     * A part of an outage in which no fault, process or leader changed, with the claims that
+     * explain it, the most important first.
+     */
     record Stretch(Interval time, List<Claim> claims) {}
 
     /** Where the time of an operation went: the parts of its critical path, the longest first. */
@@ -73,10 +79,12 @@ public sealed interface OutageClaim extends Claim
             implements OutageClaim {}
 
     /**
-     * A timer made a node stand for election when it had handled no message of the leader for this long.
+     * A timer made a node stand for election when it had handled no message of the leader for this
+     * long.
      *
      * @param sent whether the leader had sent it any in that time
-     * @param delay otherwise, the longest part of the time until the leader's next message; null if that is not known
+     * @param delay otherwise, the longest part of the time until the leader's next message; null if
+     *     that is not known
      */
     record Unheard(
             long atNanos,

@@ -5,7 +5,10 @@ import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a story that cover a stretch of time: what became of messages, what nodes refused, and what they waited for. */
+/**
+ * The steps of a story that cover a stretch of time: what became of messages, what nodes refused,
+ * and what they waited for.
+ */
 public sealed interface Path extends Claim {
     /** The last moment to which the claim refers. */
     long untilNanos();
@@ -19,7 +22,10 @@ public sealed interface Path extends Claim {
         RECEIVER_PAUSED,
         /** A fault delayed the message, or its link is slow. */
         LATE,
-        /** Nothing disturbed the message, but it had not arrived when it was needed, or was never handled. */
+        /**
+         * Nothing disturbed the message, but it had not arrived when it was needed, or was never
+         * handled.
+         */
         UNDER_WAY,
         /** The message spent most of its time waiting while its receiver handled other inputs. */
         QUEUED,
@@ -108,7 +114,10 @@ public sealed interface Path extends Claim {
      * @param always whether they gave no other reason
      */
     record Refused(Tally tally, String type, String why, boolean always) implements Repeated {
-        /** Whether a node refused no message, but gave up a guarantee of its own, for example by no longer waiting for its replicas. */
+        /**
+         * Whether a node refused no message, but gave up a guarantee of its own, for example by no
+         * longer waiting for its replicas.
+         */
         public boolean lowersGuarantee() {
             return type.isEmpty() && by().size() == 1 && to().equals(by());
         }

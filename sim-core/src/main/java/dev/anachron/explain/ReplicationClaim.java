@@ -14,7 +14,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a story about the copies of a change (a write, addition or deletion): which nodes had it, and how they got or lost it. */
+/**
+ * The steps of a story about the copies of a change (a write, addition or deletion): which nodes
+ * had it, and how they got or lost it.
+ */
 public sealed interface ReplicationClaim extends Claim {
     /** A node was the first to have a change, or to execute it. */
     record Made(long atNanos, Change change, Noted noted) implements ReplicationClaim {}
@@ -26,7 +29,10 @@ public sealed interface ReplicationClaim extends Claim {
     /** A node did not have a change. */
     record Lacked(long atNanos, Change change, NodeId node) implements ReplicationClaim {}
 
-    /** An earlier read had returned a change, and had heard from nodes that lacked it. They still lacked it when a later read began. */
+    /**
+     * An earlier read had returned a change, and had heard from nodes that lacked it. They still
+     * lacked it when a later read began.
+     */
     record Unrepaired(long atNanos, Operation read, Change change, List<NodeId> nodes)
             implements ReplicationClaim {}
 
@@ -99,13 +105,19 @@ public sealed interface ReplicationClaim extends Claim {
     record Unsaved(long atNanos, Operation operation, NodeId node, boolean silent)
             implements ReplicationClaim, OfOperation {}
 
-    /** A node that records no versions gave this reason for how it merged or refused another node's message. */
+    /**
+     * A node that records no versions gave this reason for how it merged or refused another node's
+     * message.
+     */
     record Decided(long atNanos, Reason reason) implements ReplicationClaim {}
 
     /** A node said by which rule it served a client, or chose a leader. */
     record Rule(long atNanos, Reason reason) implements ReplicationClaim {}
 
-    /** Nodes had written a change to their buffers, and lost it in a power cut, or else with their processes. */
+    /**
+     * Nodes had written a change to their buffers, and lost it in a power cut, or else with their
+     * processes.
+     */
     record Unflushed(long atNanos, Change change, List<NodeId> nodes, boolean powerCut)
             implements ReplicationClaim {}
 
@@ -125,7 +137,8 @@ public sealed interface ReplicationClaim extends Claim {
             implements OfVersions {}
 
     /**
-     * A deletion or removal and another change had not seen each other, so a read still returned what that change had left.
+     * A deletion or removal and another change had not seen each other, so a read still returned
+     * what that change had left.
      *
      * @param removal the fact with which a node made the deletion or removal
      * @param survivor the fact with which a node made the other change
@@ -139,7 +152,8 @@ public sealed interface ReplicationClaim extends Claim {
     /**
      * A coordinator acknowledged a change.
      *
-     * @param replicas the nodes that had confirmed it by then, and the coordinator if it had stored it
+     * @param replicas the nodes that had confirmed it by then, and the coordinator if it had stored
+     *     it
      * @param hints the replicas that only kept the change for another node
      * @param others the versions of the other nodes then; empty in a large cluster
      */
@@ -188,7 +202,10 @@ public sealed interface ReplicationClaim extends Claim {
     /** A client accepted the answer that these nodes had given alike, all of them Byzantine. */
     record Believed(long atNanos, Operation operation, List<NodeId> nodes) implements OfRequest {}
 
-    /** From this moment on, honest nodes' answers with another value reached a client that had accepted one. */
+    /**
+     * From this moment on, honest nodes' answers with another value reached a client that had
+     * accepted one.
+     */
     record Contradicted(long atNanos, Operation operation, List<NodeId> nodes, Value value)
             implements OfRequest {}
 }

@@ -34,7 +34,10 @@ public record RollCall(
         LATE,
         /** The peer took the message up, and sent the caller nothing in time. */
         SILENT,
-        /** The peer took the message up. Whether one of its later messages was the answer is not known. */
+        /**
+         * The peer took the message up. Whether one of its later messages was the answer is not
+         * known.
+         */
         RECEIVED,
         ANSWER_LOST,
         REFUSED,
@@ -60,7 +63,10 @@ public record RollCall(
             @Nullable Part delay,
             boolean received,
             @Nullable ProcessChanged resumed) {
-        /** Whether this peer kept the caller waiting. An answer that was only on its usual way kept no one waiting for long. */
+        /**
+         * Whether this peer kept the caller waiting. An answer that was only on its usual way kept
+         * no one waiting for long.
+         */
         public boolean isObstacle() {
             return fate != ReplyStatus.RECEIVED
                     && fate != ReplyStatus.ANSWERED

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shortens a story to the few claims that a reader sees first: its faults, up to three claims that show the mechanism, and the outcome. */
+/**
+ * Shortens a story to the few claims that a reader sees first: its faults, up to three claims that
+ * show the mechanism, and the outcome.
+ */
 public final class ShortAnswer {
     private static final int REASONS_AT_MOST = 3;
 
@@ -191,9 +194,14 @@ public final class ShortAnswer {
                 && CONCLUSIONS.stream().anyMatch(kind -> kind.isInstance(claim));
     }
 
-    /** The last conclusion of a story; without one, its first storm, exception, traffic count, refusal or abort. */
+    /**
+     * The last conclusion of a story; without one, its first storm, exception, traffic count,
+     * refusal or abort.
+     */
     public static Optional<Claim> outcome(List<Claim> story) {
-        return story.stream().filter(ShortAnswer::concludes).reduce((_, later) -> later)
+        return story.stream()
+                .filter(ShortAnswer::concludes)
+                .reduce((_, later) -> later)
                 .or(() -> story.stream()
                         .filter(claim -> claim instanceof Conclusion.Stormed
                                 || claim instanceof NodeClaim.Threw
@@ -211,7 +219,8 @@ public final class ShortAnswer {
 
     /** The faults, the decisive claims and the outcome, in the order of the story. */
     public static List<Claim> brief(List<Claim> story) {
-        List<Claim> steps = story.stream().filter(claim -> !claim.isBesideStory()).toList();
+        List<Claim> steps =
+                story.stream().filter(claim -> !claim.isBesideStory()).toList();
         Claim outcome = outcome(story).orElse(null);
         List<Claim> shown = new ArrayList<>(decisive(new Claims(steps), outcome));
         // The length of an outage says when its fault ended.
@@ -262,7 +271,9 @@ public final class ShortAnswer {
         return Collections.unmodifiableList(reasons);
     }
 
-    /** Takes the log entry out of an answer, since no sentence of a brief story explains entries. */
+    /**
+     * Takes the log entry out of an answer, since no sentence of a brief story explains entries.
+     */
     private static Claim withoutEntry(Claim claim) {
         return claim instanceof EventClaim.Answered answer
                 ? new EventClaim.Answered(
@@ -283,7 +294,10 @@ public final class ShortAnswer {
                         && stop.change() != Change.RESUMED);
     }
 
-    /** The decisive claims, the most important first: the claim that shows the mechanism, and then those that add detail. */
+    /**
+     * The decisive claims, the most important first: the claim that shows the mechanism, and then
+     * those that add detail.
+     */
     public static List<Claim> ranked(List<Claim> story) {
         List<Claim> candidates = new ArrayList<>(story);
         Claim outcome = outcome(story).orElse(null);
@@ -297,8 +311,10 @@ public final class ShortAnswer {
             candidates.removeIf(EventClaim.Disturbed.class::isInstance);
         }
         Claims steps = new Claims(candidates);
-        List<Class<?>> mechanism =
-                MECHANISMS.stream().filter(kinds -> steps.has(kinds.getFirst())).findFirst().orElse(List.of());
+        List<Class<?>> mechanism = MECHANISMS.stream()
+                .filter(kinds -> steps.has(kinds.getFirst()))
+                .findFirst()
+                .orElse(List.of());
         List<Claim> selected = new ArrayList<>();
         for (Class<?> kind : mechanism) {
             steps.last(kind)
@@ -314,7 +330,10 @@ public final class ShortAnswer {
         return reasons.stream().limit(REASONS_AT_MOST).toList();
     }
 
-    /** The most telling claims about the longest stretch of an outage, or about the first change of leader. */
+    /**
+     * The most telling claims about the longest stretch of an outage, or about the first change of
+     * leader.
+     */
     private static List<Claim> reasonsForWait(Claim end, Claims steps) {
         List<Stretch> stretches = switch (end) {
             case OutageClaim.Elections elections -> elections.stretches();

@@ -37,7 +37,10 @@ public record Stamp(
         return unitNanos > 0;
     }
 
-    /** The version's number as text: a time such as {@code 1.505 s}, with enough digits to differ from the other stamp, or else the plain number. */
+    /**
+     * The version's number as text: a time such as {@code 1.505 s}, with enough digits to differ
+     * from the other stamp, or else the plain number.
+     */
     public String text(Stamp other) {
         return isTime()
                 ? SimTime.moment(
@@ -50,7 +53,10 @@ public record Stamp(
         return error(errorNanos);
     }
 
-    /** This stamp, read as a time if the other stamp is one. A counter that competes with a timestamp has been counted on from an earlier timestamp. */
+    /**
+     * This stamp, read as a time if the other stamp is one. A counter that competes with a
+     * timestamp has been counted on from an earlier timestamp.
+     */
     public Stamp comparedWith(Stamp other) {
         return isTime()
                 ? this

@@ -37,7 +37,9 @@ public record Tally(long firstNanos, long lastNanos, long count, List<NodeId> by
             Collection<P> claims, Function<P, Object> key, BinaryOperator<P> plus) {
         Map<Object, P> sums = new LinkedHashMap<>();
         claims.forEach(claim -> sums.merge(key.apply(claim), claim, plus));
-        return sums.values().stream().sorted(Comparator.comparingLong(claim -> -claim.count())).toList();
+        return sums.values().stream()
+                .sorted(Comparator.comparingLong(claim -> -claim.count()))
+                .toList();
     }
 
     public static <T extends Comparable<T>> List<T> union(List<T> first, List<T> second) {

@@ -9,7 +9,10 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a story about transactions: their statements, locks and commits, and the anomaly or wait that followed. */
+/**
+ * The steps of a story about transactions: their statements, locks and commits, and the anomaly or
+ * wait that followed.
+ */
 public sealed interface TransactionClaim extends Claim {
     /** A transaction with its number in all verdicts and stories of the run. */
     record Named(int number, Operation operation) {
@@ -94,7 +97,8 @@ public sealed interface TransactionClaim extends Claim {
     record NoSerialOrder(long atNanos, List<Dependency> cycle) implements TransactionClaim {}
 
     /**
-     * A read missed a write, because of its snapshot or because it kept no lock while its transaction ran.
+     * A read missed a write, because of its snapshot or because it kept no lock while its
+     * transaction ran.
      *
      * @param commit the commit of the writer
      * @param snapshot null for a read without one
@@ -127,13 +131,17 @@ public sealed interface TransactionClaim extends Claim {
     record SplitSnapshot(long atNanos, TransactionStepClaim first, TransactionStepClaim second)
             implements TransactionClaim {}
 
-    /** A transaction missed a committed write and still passed validation, because that validation does not look for such conflicts. */
+    /**
+     * A transaction missed a committed write and still passed validation, because that validation
+     * does not look for such conflicts.
+     */
     record Unchecked(long atNanos, TransactionStepClaim commit) implements TransactionClaim {}
 
     /**
      * A read saw a write that was never committed.
      *
-     * @param replaced whether the writer committed a later write of the object; otherwise that attempt did not commit
+     * @param replaced whether the writer committed a later write of the object; otherwise that
+     *     attempt did not commit
      */
     record DirtyRead(
             long atNanos, TransactionStepClaim read, TransactionStepClaim write, boolean replaced)
@@ -143,7 +151,8 @@ public sealed interface TransactionClaim extends Claim {
      * A committed write is not in the final state.
      *
      * @param step what its node forgot: a vote, the decision, or that it had applied the write
-     * @param unflushed whether the node had logged that step, and then lost its buffer with a sound disk
+     * @param unflushed whether the node had logged that step, and then lost its buffer with a sound
+     *     disk
      * @param powerCut whether it lost that buffer in a power cut
      * @param partly whether another write of the transaction remains
      */
@@ -194,11 +203,16 @@ public sealed interface TransactionClaim extends Claim {
             @Nullable ProcessChanged stop)
             implements TransactionClaim {}
 
-    /** A client waited this long for a transaction whose own {@code wait} is at least half as long. */
+    /**
+     * A client waited this long for a transaction whose own {@code wait} is at least half as long.
+     */
     record OwnWait(long atNanos, TransactionStepClaim sleep, long waitedNanos)
             implements TransactionClaim {}
 
-    /** An extra remark: the {@code total} of aborts in the run, and how many had the same reason as the example. */
+    /**
+     * An extra remark: the {@code total} of aborts in the run, and how many had the same reason as
+     * the example.
+     */
     record AbortCount(long atNanos, TransactionStepClaim example, long alike, long total)
             implements TransactionClaim {}
 }

@@ -2,7 +2,10 @@ package dev.anachron.fault;
 
 /** A fault's access to the clocks of a node: the wall clock, the monotonic one, or both. */
 public interface ClockControl {
-    /** From now on, both clocks gain this many nanoseconds per second; a negative number makes them slow. */
+    /**
+     * From now on, both clocks gain this many nanoseconds per second; a negative number makes them
+     * slow.
+     */
     void drift(long driftPpb);
 
     /** Stops both clocks. */

@@ -6,7 +6,10 @@ import dev.anachron.trace.FaultType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A failure that a scenario injects, such as a crash or a partition. It is an immutable value; each injection returns a {@link Strike} that can heal. */
+/**
+ * A failure that a scenario injects, such as a crash or a partition. It is an immutable value; each
+ * injection returns a {@link Strike} that can heal.
+ */
 public interface Fault {
     /** Begins the fault, and resolves its targets. */
     Strike inject(World world);
@@ -14,12 +17,17 @@ public interface Fault {
     /** The type of the fault, which has its noun and its traits. */
     FaultType type();
 
-    /** Whether the fault divides parties into groups that cannot reach each other in either direction. */
+    /**
+     * Whether the fault divides parties into groups that cannot reach each other in either
+     * direction.
+     */
     default boolean splits() {
         return false;
     }
 
-    /** The lists of targets that may name clients. The fault treats the parties of one list alike. */
+    /**
+     * The lists of targets that may name clients. The fault treats the parties of one list alike.
+     */
     default List<List<String>> sides() {
         return List.of();
     }
@@ -37,7 +45,8 @@ public interface Fault {
     /**
      * A fault that has begun.
      *
-     * @param what its notation in the trace and the hash, with the resolved targets: {@code partition n1 | n2 n3}
+     * @param what its notation in the trace and the hash, with the resolved targets:
+     *     {@code partition n1 | n2 n3}
      * @param parties the nodes and clients that it affects, for pictures
      * @param heal ends the fault; null if it is already over
      * @param narration the sentences for stories
@@ -67,7 +76,10 @@ public interface Fault {
                     label, narration.began(), narration.ended(), narration.falsifies()));
         }
 
-        /** A strike that only stops or starts processes. The trace has these changes, so it needs no sentence. */
+        /**
+         * A strike that only stops or starts processes. The trace has these changes, so it needs no
+         * sentence.
+         */
         public Strike withoutSentences() {
             return withSentences("", "");
         }
@@ -91,8 +103,8 @@ public interface Fault {
     /**
      * How stories and pictures put a strike into words.
      *
-     * @param label the fault in words: {@code messages to n3 delayed by 80 ms}. It never begins with a name, so its
-     *     first letter may become a capital.
+     * @param label the fault in words: {@code messages to n3 delayed by 80 ms}. It never begins
+     *     with a name, so its first letter may become a capital.
      * @param began the sentence for the beginning; empty if the changes of processes tell it
      * @param ended the sentence for the end
      * @param falsifies whether the strike falsifies messages or disks

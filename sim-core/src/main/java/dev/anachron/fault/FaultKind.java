@@ -52,11 +52,17 @@ public record FaultKind(
         TARGETS,
         /** Targets that may include clients; or a map with the targets under {@code on:}. */
         PARTIES,
-        /** A list of groups of targets; or {@code from:} and {@code to:}, for one direction; or a shape by its name; or single {@code links:}. */
+        /**
+         * A list of groups of targets; or {@code from:} and {@code to:}, for one direction; or a
+         * shape by its name; or single {@code links:}.
+         */
         GROUPS,
         /** A map with the targets under {@code on:}, and settings. */
         ON_TARGETS,
-        /** A map with the targets under {@code on:}, and optionally other nodes or clients under {@code to:}. */
+        /**
+         * A map with the targets under {@code on:}, and optionally other nodes or clients under
+         * {@code to:}.
+         */
         ON_TARGETS_TO,
         /** A map of settings and of conditions for messages. */
         LINKS,

@@ -8,9 +8,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Defines the words with which a scenario names a fault's targets, such as {@code leader} or {@code others}, and resolves them to nodes and clients. */
+/**
+ * Defines the words with which a scenario names a fault's targets, such as {@code leader} or
+ * {@code others}, and resolves them to nodes and clients.
+ */
 public final class Targets {
-    /** Every node that no other list of targets in the same fault names, such as the other side of a partition. */
+    /**
+     * Every node that no other list of targets in the same fault names, such as the other side of a
+     * partition.
+     */
     public static final String OTHERS = "others";
 
     /** In a fault with a trigger, the node that had the event, unless a party has this name. */
@@ -28,7 +34,9 @@ public final class Targets {
     /** The word for all clients. */
     public static final String CLIENTS = "clients";
 
-    /** The words that a scenario may use beside the names of parties, which are nodes and clients. */
+    /**
+     * The words that a scenario may use beside the names of parties, which are nodes and clients.
+     */
     public static final List<String> ROLES = List.of(
             "leader",
             FOLLOWER,
@@ -42,7 +50,10 @@ public final class Targets {
             "backups",
             CLIENTS);
 
-    /** Two words for the node that leads. With several shards, the word must name one: {@code leader:s2}. */
+    /**
+     * Two words for the node that leads. With several shards, the word must name one:
+     * {@code leader:s2}.
+     */
     public static final List<String> LEADERS = List.of("leader", "primary");
 
     private static final String SHARD_SEPARATOR = ":";

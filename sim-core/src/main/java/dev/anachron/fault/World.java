@@ -9,17 +9,19 @@ import dev.anachron.spi.Administer;
 
 import java.util.List;
 
-/** All that a fault can do to a simulation: resolve targets, install link rules, and crash, pause or slow nodes. Changes count as the fault's effects. */
+/**
+ * All that a fault can do to a simulation: resolve targets, install link rules, and crash, pause or
+ * slow nodes. Changes count as the fault's effects.
+ */
 public interface World {
     /**
      * The nodes and clients that a word means at this moment. A name stands for itself.
      * {@code leader} and {@code primary} mean the live node with the highest epoch that believes it
-     * leads; {@code followers} and {@code backups} mean the other live nodes, and {@code follower} one of them.
-     * {@code all} means
-     * every node, and {@code clients} every client. {@code one} is a random node, {@code minority}
-     * is the largest random group with fewer than half of the nodes, and {@code majority} is the
-     * rest. A word may name a shard, as {@code leader:s2}, and then means only its nodes. The
-     * result may be empty.
+     * leads; {@code followers} and {@code backups} mean the other live nodes, and {@code follower}
+     * one of them. {@code all} means every node, and {@code clients} every client. {@code one} is a
+     * random node, {@code minority} is the largest random group with fewer than half of the nodes,
+     * and {@code majority} is the rest. A word may name a shard, as {@code leader:s2}, and then
+     * means only its nodes. The result may be empty.
      */
     List<NodeId> resolve(String target);
 
@@ -43,13 +45,17 @@ public interface World {
     /** Removes a rule. Messages that it held continue. */
     void remove(LinkRule rule);
 
-    /** The messages that have passed all rules and have not arrived yet, in the order of sending. */
+    /**
+     * The messages that have passed all rules and have not arrived yet, in the order of sending.
+     */
     List<Envelope> inFlight();
 
     /** Drops, holds or duplicates a message in flight. */
     void intercept(Envelope message, DeliveryDecision decision);
 
-    /** Lets the message go on that this fault has intercepted and held. It passes the rules again. */
+    /**
+     * Lets the message go on that this fault has intercepted and held. It passes the rules again.
+     */
     void release();
 
     /**
@@ -61,7 +67,10 @@ public interface World {
     /** Stops a machine: as {@link #crash}, and all data that was not flushed is lost, too. */
     void powerCut(NodeId node);
 
-    /** Starts a crashed process from its disk, even if another fault crashed it. Does nothing if it is up. */
+    /**
+     * Starts a crashed process from its disk, even if another fault crashed it. Does nothing if it
+     * is up.
+     */
     void restart(NodeId node);
 
     /** Ends this fault's crash. The process starts again unless another crash keeps it down. */
@@ -77,10 +86,16 @@ public interface World {
     /** Freezes a process: its messages wait, and its timers fire late. Its clock continues. */
     void pause(NodeId node);
 
-    /** Freezes a process in the middle of its next handler, after its decisions and before their effects. */
+    /**
+     * Freezes a process in the middle of its next handler, after its decisions and before their
+     * effects.
+     */
     void pauseWithinHandler(NodeId node);
 
-    /** Ends this fault's pause, even if it has not begun. Overdue timers run before or after the waiting messages. */
+    /**
+     * Ends this fault's pause, even if it has not begun. Overdue timers run before or after the
+     * waiting messages.
+     */
     void resume(NodeId node, boolean timersFirst);
 
     /**

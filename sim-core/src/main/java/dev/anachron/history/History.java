@@ -46,9 +46,10 @@ public record History(
      *
      * @param leaderless whether the versions come from a store in which several nodes accept
      *     writes, so that they are not positions in a log
-     * @param lastFaultNanos the last beginning or end of a fault that had an effect; {@link Long#MIN_VALUE}
-     *     if there was none
-     * @param finalReadsNanos the operations from this moment on are final reads; {@link SimTime#NEVER} without any
+     * @param lastFaultNanos the last beginning or end of a fault that had an effect;
+     *     {@link Long#MIN_VALUE} if there was none
+     * @param finalReadsNanos the operations from this moment on are final reads;
+     *     {@link SimTime#NEVER} without any
      */
     public record Circumstances(boolean leaderless, long lastFaultNanos, long finalReadsNanos) {
         /** Of a run without final reads. */

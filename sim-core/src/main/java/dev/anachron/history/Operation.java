@@ -54,12 +54,18 @@ public record Operation(
         return command instanceof Command.Read;
     }
 
-    /** The latest time at which it can have taken effect; {@link SimTime#NEVER} if the outcome is unknown. */
+    /**
+     * The latest time at which it can have taken effect; {@link SimTime#NEVER} if the outcome is
+     * unknown.
+     */
     public long latestEffectNanos() {
         return outcome == Outcome.INFO ? SimTime.NEVER : returnedNanos;
     }
 
-    /** Whether it ended before the other one began. Operations of one connection are always in order. */
+    /**
+     * Whether it ended before the other one began. Operations of one connection are always in
+     * order.
+     */
     public boolean precedes(Operation other) {
         boolean backToBack = returnedNanos == other.invokedNanos
                 && outcome != Outcome.INFO
@@ -84,14 +90,20 @@ public record Operation(
                         || (returnedNanos < other.invokedNanos && sameClient(other)));
     }
 
-    /** Whether the operation changed something, or may have. A conditional command that answered "no" did not. */
+    /**
+     * Whether the operation changed something, or may have. A conditional command that answered
+     * "no" did not.
+     */
     public boolean mayChange() {
         return !command.readsOnly()
                 && outcome != Outcome.FAIL
                 && !(ok() && command.conditional() && value.equals(Value.of(false)));
     }
 
-    /** A part of this operation, such as a statement of a transaction. It has the same number and times. */
+    /**
+     * A part of this operation, such as a statement of a transaction. It has the same number and
+     * times.
+     */
     public Operation part(Command done, Outcome ended, Value result) {
         return new Operation(
                 id,

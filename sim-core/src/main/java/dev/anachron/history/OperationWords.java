@@ -4,8 +4,9 @@ import dev.anachron.base.CommandWords;
 import dev.anachron.base.SimTime;
 
 /**
- * The words for operations in the proof of a violation. A recorded history can have its own, since some objects are checked as
- * equivalent ones: a lock without tokens, for example, as a register that is set only if it is empty.
+ * The words for operations in the proof of a violation. A recorded history can have its own, since
+ * some objects are checked as equivalent ones: a lock without tokens, for example, as a register
+ * that is set only if it is empty.
  */
 public interface OperationWords {
     /** The words of the commands themselves. */

@@ -11,7 +11,10 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds and separates the operations that one client has under way at once. Operations of one connection never count as overlapping. */
+/**
+ * Finds and separates the operations that one client has under way at once. Operations of one
+ * connection never count as overlapping.
+ */
 public final class Overlaps {
     private Overlaps() {}
 
@@ -47,7 +50,9 @@ public final class Overlaps {
     /** The operations that remain if each one that overlaps an earlier remaining one is dropped. */
     public static List<Operation> apart(List<Operation> operations) {
         Map<Integer, Integer> rows = rows(operations, 1);
-        return operations.stream().filter(operation -> rows.containsKey(operation.id())).toList();
+        return operations.stream()
+                .filter(operation -> rows.containsKey(operation.id()))
+                .toList();
     }
 
     /**

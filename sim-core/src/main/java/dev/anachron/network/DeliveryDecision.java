@@ -2,7 +2,10 @@ package dev.anachron.network;
 
 import dev.anachron.spi.Message;
 
-/** The effects of a rule on a message. After an effect, the rules that were installed later still apply, unless the message was dropped, held or spared. */
+/**
+ * The effects of a rule on a message. After an effect, the rules that were installed later still
+ * apply, unless the message was dropped, held or spared.
+ */
 public sealed interface DeliveryDecision {
     /** The name of its counter, for example {@code messagesDropped}. */
     String effect();

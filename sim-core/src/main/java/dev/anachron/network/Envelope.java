@@ -24,7 +24,10 @@ public record Envelope(long id, NodeId from, NodeId to, Message message, long at
         return ofRule.child(from + "→" + to + (copy == 0 ? "" : " copy"));
     }
 
-    /** This message as rules see it. If a client has several connections, the client's name replaces the name of the connection. */
+    /**
+     * This message as rules see it. If a client has several connections, the client's name replaces
+     * the name of the connection.
+     */
     Envelope betweenOwners() {
         NodeId sender = from.owner();
         NodeId receiver = to.owner();

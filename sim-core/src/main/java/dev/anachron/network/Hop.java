@@ -14,10 +14,15 @@ import org.jspecify.annotations.Nullable;
 public final class Hop {
     public static final int NO_OPERATION = -1;
 
-    /** A round trip from a node back to it: when its first message left, and its normal duration. */
+    /**
+     * A round trip from a node back to it: when its first message left, and its normal duration.
+     */
     public record RoundTrip(long leftNanos, long nanos) {}
 
-    /** A path keeps at least this many hops and at most twice as many, since nodes may answer each other for ever. */
+    /**
+     * A path keeps at least this many hops and at most twice as many, since nodes may answer each
+     * other for ever.
+     */
     private static final int HOPS_KEPT = 256;
 
     /** Null for a timer, and for the start of a path. */
@@ -39,7 +44,10 @@ public final class Hop {
     /** The number of the operation whose call began the path. */
     public final int operation;
 
-    /** The number of this hop on its path. The byte overflows to 0 every {@link #HOPS_KEPT} hops, and old hops are then forgotten. */
+    /**
+     * The number of this hop on its path. The byte overflows to 0 every {@link #HOPS_KEPT} hops,
+     * and old hops are then forgotten.
+     */
     private byte depth;
 
     private @Nullable Hop cause;
@@ -99,7 +107,10 @@ public final class Hop {
         this.forwarded = message instanceof ForwardedRequest;
     }
 
-    /** One hop that replaces the whole path from a call to this hop, and has the normal time of that path. */
+    /**
+     * One hop that replaces the whole path from a call to this hop, and has the normal time of that
+     * path.
+     */
     public Hop since(Hop call, Hop latestArrival, long nanos) {
         Hop firstStep = latestArrival;
         while (firstStep.arrivals > 0 && firstStep.earlier != null) {
@@ -119,7 +130,10 @@ public final class Hop {
         return summary;
     }
 
-    /** Appends this hop to the list of its operation's arrivals at nodes, after {@code latest}; returns false if that list is full. */
+    /**
+     * Appends this hop to the list of its operation's arrivals at nodes, after {@code latest};
+     * returns false if that list is full.
+     */
     public boolean arrivesAfter(Hop latest) {
         if (latest.arrivals == Byte.MAX_VALUE) {
             return false;

@@ -8,7 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One direction between two parties. It draws the latency of each message from its own random stream, and keeps messages in order if it is FIFO. */
+/**
+ * One direction between two parties. It draws the latency of each message from its own random
+ * stream, and keeps messages in order if it is FIFO.
+ */
 public final class Link {
     private final Latency latency;
     private final RandomStream random;
@@ -40,7 +43,10 @@ public final class Link {
         this.percentile90ByType = byType.isEmpty() ? null : byType;
     }
 
-    /** Draws the latency of the next message. This is done for every message, even if it is lost, so that the link's later draws stay the same. */
+    /**
+     * Draws the latency of the next message. This is done for every message, even if it is lost, so
+     * that the link's later draws stay the same.
+     */
     public long drawLatencyNanos(Message message) {
         Latency ofItsType = types.isEmpty() ? null : types.get(message.type());
         return ofItsType == null
@@ -48,7 +54,10 @@ public final class Link {
                 : ofItsType.sampleNanos(random.child(message.type()));
     }
 
-    /** The time of arrival after this latency. On a FIFO link, that is never before the previous message. */
+    /**
+     * The time of arrival after this latency. On a FIFO link, that is never before the previous
+     * message.
+     */
     public long arrivalNanos(long sentNanos, long latencyNanos) {
         long arrivalNanos = SimTime.plus(sentNanos, latencyNanos);
         if (fifo) {
@@ -59,8 +68,9 @@ public final class Link {
     }
 
     /**
-     * The time that a message normally needs: its drawn latency, or the link's 90th percentile if that is more. On a FIFO link it
-     * includes the wait for earlier messages, as far as no fault delays them.
+     * The time that a message normally needs: its drawn latency, or the link's 90th percentile if
+     * that is more. On a FIFO link it includes the wait for earlier messages, as far as no fault
+     * delays them.
      */
     public long normalNanos(Message message, long sentNanos, long latencyNanos) {
         long nanos = latencyNanos;

@@ -5,12 +5,12 @@ import dev.anachron.base.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An effect on messages. Rules form a chain: a message passes them in the order of their installation, unless a rule
- * {@link #comesFirst}. Each rule sees the message as earlier rules have altered it.
+ * An effect on messages. Rules form a chain: a message passes them in the order of their
+ * installation, unless a rule {@link #comesFirst}. Each rule sees the message as earlier rules have
+ * altered it.
  *
- * <p>If only the first matching rule applied, a delayed message could never be lost. Each rule has its own random
- * numbers per link, so adding a fault
- * changes no other draw.
+ * <p>If only the first matching rule applied, a delayed message could never be lost. Each rule has
+ * its own random numbers per link, so adding a fault changes no other draw.
  */
 public interface LinkRule {
     /** The effect on a message; null for none. */

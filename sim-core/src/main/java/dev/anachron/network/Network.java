@@ -8,7 +8,10 @@ import dev.anachron.base.SimTime;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Creates the links, and passes each message through the installed {@link LinkRule}s. It only decides: a {@link Carrier} in the engine acts on that. */
+/**
+ * Creates the links, and passes each message through the installed {@link LinkRule}s. It only
+ * decides: a {@link Carrier} in the engine acts on that.
+ */
 public final class Network {
     private final Topology topology;
     private final RandomStream random;
@@ -37,7 +40,8 @@ public final class Network {
     /**
      * Installs a rule after the present ones, unless it comes first.
      *
-     * @param owner the number of the fault that installs it, which the carrier gets with each of its decisions
+     * @param owner the number of the fault that installs it, which the carrier gets with each of
+     *     its decisions
      */
     public void install(LinkRule rule, int owner) {
         install(rule, owner, false, 0);
@@ -54,7 +58,10 @@ public final class Network {
         rules.removeIf(installed -> installed.rule == rule);
     }
 
-    /** Creates a new link from one party to another. Callers must keep it, since a FIFO link remembers its last arrival. */
+    /**
+     * Creates a new link from one party to another. Callers must keep it, since a FIFO link
+     * remembers its last arrival.
+     */
     public Link link(NodeId from, NodeId to) {
         Topology.Link name = new Topology.Link(from.owner(), to.owner());
         return new Link(

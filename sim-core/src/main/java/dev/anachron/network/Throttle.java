@@ -6,7 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Each link sends one message after the other at a given rate, and drops what its queue cannot hold. */
+/**
+ * Each link sends one message after the other at a given rate, and drops what its queue cannot
+ * hold.
+ */
 public final class Throttle implements LinkRule {
     private static final long KILO = 1_000;
 

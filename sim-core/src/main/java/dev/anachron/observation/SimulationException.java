@@ -31,7 +31,9 @@ public final class SimulationException extends RuntimeException {
         return atNanos;
     }
 
-    /** This failure with the seed in its message, for a reader who does not know which run failed. */
+    /**
+     * This failure with the seed in its message, for a reader who does not know which run failed.
+     */
     public SimulationException withSeed(long seed) {
         return new SimulationException(getMessage() + " (seed " + seed + ")", this);
     }

@@ -1,4 +1,7 @@
-/** What a simulation tells its caller: the events while it runs, the effects of its faults, and why it failed. */
+/**
+ * What a simulation tells its caller: the events while it runs, the effects of its faults, and why
+ * it failed.
+ */
 @NullMarked
 package dev.anachron.observation;
 

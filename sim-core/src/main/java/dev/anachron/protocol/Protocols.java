@@ -20,7 +20,10 @@ import dev.anachron.spi.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The protocols that scenarios can name: those that come with the program, and those that a user adds. */
+/**
+ * The protocols that scenarios can name: those that come with the program, and those that a user
+ * adds.
+ */
 public final class Protocols {
     /** The protocols that come with the program. */
     public static final List<Protocol> ALL = List.of(
@@ -39,12 +42,18 @@ public final class Protocols {
             new TransactionsProtocol(LogServer::new, new RaftProtocol()),
             new ZabProtocol());
 
-    /** A new list with each protocol that is added, so that readers in other threads see a whole one. */
+    /**
+     * A new list with each protocol that is added, so that readers in other threads see a whole
+     * one.
+     */
     private static volatile List<Protocol> known = ALL;
 
     private Protocols() {}
 
-    /** All protocols: first those of the program, then the others in the order in which they were added. */
+    /**
+     * All protocols: first those of the program, then the others in the order in which they were
+     * added.
+     */
     public static List<Protocol> known() {
         return known;
     }

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * The typical round trips between the parties of a set-up, with its {@link LastingDelays}. Each way
- * takes as long as its slowest type of message. A link that never delivers has no distance, since no
- * timeout can fit it.
+ * takes as long as its slowest type of message. A link that never delivers has no distance, since
+ * no timeout can fit it.
  */
 public final class Distances {
     private final Topology topology;

@@ -3,7 +3,8 @@ package dev.anachron.scenario;
 import java.util.List;
 
 /**
- * The choices that a nemesis (a generator of random faults) drew from the seed, for readers. The set-up already includes them.
+ * The choices that a nemesis (a generator of random faults) drew from the seed, for readers. The
+ * set-up already includes them.
  *
  * @param values the choices in order
  * @param faults the faults in the notation of scenarios

@@ -3,7 +3,8 @@ package dev.anachron.scenario;
 import dev.anachron.subject.Subject;
 
 /**
- * One line of a scenario's {@code expect}: what a run must show, such as {@code linearizable: violated} or a bound for a measure.
+ * One line of a scenario's {@code expect}: what a run must show, such as
+ * {@code linearizable: violated} or a bound for a measure.
  *
  * @param subject a promise or a measure
  * @param demand what the subject must be: kept, broken, or a number in some range

@@ -14,9 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Words the faults of a scenario's variants for headings and legends: "crash of leader at 2s for 4s". It separates the faults that all
- * variants share from those of one variant; a control is a variant without faults. Targets are named as in the scenario's file, so the
- * words are true for every seed.
+ * Words the faults of a scenario's variants for headings and legends: "crash of leader at 2s for
+ * 4s". It separates the faults that all variants share from those of one variant; a control is a
+ * variant without faults. Targets are named as in the scenario's file, so the words are true for
+ * every seed.
  */
 public final class FaultLine {
     /** A longer text is replaced by a summary. */
@@ -25,7 +26,10 @@ public final class FaultLine {
     private static final int KINDS_AT_MOST = 4;
     private static final String NONE = "no faults";
 
-    /** The parts of a fault's words, in their order. Each is the key of a value with the rank {@link Rank#FAULT}. */
+    /**
+     * The parts of a fault's words, in their order. Each is the key of a value with the rank
+     * {@link Rank#FAULT}.
+     */
     public enum Part {
         KIND,
         TARGETS,
@@ -56,7 +60,10 @@ public final class FaultLine {
         return text(sharedFaults(all));
     }
 
-    /** "no faults" if only controls run, although the scenario has faults: their results are still divided into phases by those faults. */
+    /**
+     * "no faults" if only controls run, although the scenario has faults: their results are still
+     * divided into phases by those faults.
+     */
     public static String ofControls(List<Variant> running, List<Variant> whole) {
         Predicate<Variant> isControl = variant -> faults(variant).isEmpty();
         return running.stream().allMatch(isControl) && !whole.stream().allMatch(isControl)
@@ -69,7 +76,8 @@ public final class FaultLine {
         if (faults(variant).isEmpty()) {
             // Say "no faults" if that sets this variant apart from the first one, or from all
             // others.
-            long controlCount = all.stream().filter(other -> faults(other).isEmpty()).count();
+            long controlCount =
+                    all.stream().filter(other -> faults(other).isEmpty()).count();
             boolean notable = controlCount < all.size()
                     && (controlCount == 1
                             || !faults(all.getFirst()).isEmpty()
@@ -79,7 +87,10 @@ public final class FaultLine {
         return text(ownFaults(variant, all));
     }
 
-    /** The faults of a variant for a legend, whose later lines say only how they differ from the first line. */
+    /**
+     * The faults of a variant for a legend, whose later lines say only how they differ from the
+     * first line.
+     */
     public static String inLegend(Variant variant, List<Variant> all) {
         List<Words> ofFirst = ownFaults(all.getFirst(), all);
         List<Words> own = ownFaults(variant, all);
@@ -96,9 +107,12 @@ public final class FaultLine {
         return own.isEmpty() ? "" : "also " + text(own);
     }
 
-    /** The faults that all variants have. Controls are ignored if at least two variants have faults. */
+    /**
+     * The faults that all variants have. Controls are ignored if at least two variants have faults.
+     */
     private static List<Words> sharedFaults(List<Variant> all) {
-        List<Variant> withFaults = all.stream().filter(variant -> !faults(variant).isEmpty()).toList();
+        List<Variant> withFaults =
+                all.stream().filter(variant -> !faults(variant).isEmpty()).toList();
         List<Variant> sharing = withFaults.size() > 1 ? withFaults : all;
         List<Words> shared =
                 new ArrayList<>(sharing.isEmpty() ? List.of() : faults(sharing.getFirst()));

@@ -96,7 +96,9 @@ public final class LastingDelays {
         return parties;
     }
 
-    /** Whether a word for a role is the name of a party here, which only {@code follower} can be. */
+    /**
+     * Whether a word for a role is the name of a party here, which only {@code follower} can be.
+     */
     private boolean isName(String word) {
         return Stream.concat(
                         setup.cluster().nodes().stream(),

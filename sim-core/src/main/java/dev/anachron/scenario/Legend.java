@@ -3,7 +3,8 @@ package dev.anachron.scenario;
 import java.util.List;
 
 /**
- * What a sweep simulates, in words. The words are stored with its results, since a merge does not load the scenario.
+ * What a sweep simulates, in words. The words are stored with its results, since a merge does not
+ * load the scenario.
  *
  * @param shared the settings and faults of all runs
  * @param sets the command's changes to all runs, each as {@code path=value}

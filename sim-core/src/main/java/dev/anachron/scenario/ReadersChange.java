@@ -5,13 +5,19 @@ import dev.anachron.scenario.Scenario.Variant;
 
 import java.util.List;
 
-/** Words the changes that a user made with {@code --set} or a control on the page, so that a report can show them beside the author's text. */
+/**
+ * Words the changes that a user made with {@code --set} or a control on the page, so that a report
+ * can show them beside the author's text.
+ */
 public final class ReadersChange {
     private static final String VARIANTS = "variants.";
 
     private ReadersChange() {}
 
-    /** The changes that apply to a variant, as one line; empty if the author's texts about that variant are still valid. */
+    /**
+     * The changes that apply to a variant, as one line; empty if the author's texts about that
+     * variant are still valid.
+     */
     public static String text(Told told, Variant variant, List<String> sets) {
         boolean outdated = told.changed().contains(variant.name())
                 || (told.changed().contains("") && variant.changes().isEmpty());
@@ -33,7 +39,10 @@ public final class ReadersChange {
                 .toList();
     }
 
-    /** Replaces a setting's 0, which may mean "all" or "never", by the value that the variant shows for it. */
+    /**
+     * Replaces a setting's 0, which may mean "all" or "never", by the value that the variant shows
+     * for it.
+     */
     private static String effective(String set, Variant variant) {
         String path = set.replaceFirst("\\s*=\\s*0[a-z]*$", "");
         return variant.values().stream()
@@ -44,7 +53,10 @@ public final class ReadersChange {
                 .orElse(set);
     }
 
-    /** Whether a change applies to a variant. It does not if the variant sets that path itself, or a section around it. */
+    /**
+     * Whether a change applies to a variant. It does not if the variant sets that path itself, or a
+     * section around it.
+     */
     private static boolean reaches(String set, Variant variant) {
         String path = set.substring(0, Math.max(0, set.indexOf('='))).strip();
         return !set.startsWith(VARIANTS)

@@ -43,8 +43,8 @@ public record Scenario(
      *
      * @param name for example {@code read-index}
      * @param story a sentence or two about the difference; empty for none
-     * @param changes the differences to the scenario as written, each as {@code path: value}, without
-     *     expectations
+     * @param changes the differences to the scenario as written, each as {@code path: value},
+     *     without expectations
      * @param setup the set-up
      * @param expectations the expectations
      * @param published published numbers to compare with

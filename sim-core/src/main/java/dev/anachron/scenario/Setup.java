@@ -40,7 +40,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that determines a run except the seed: the input of a simulation. The nested records are its parts.
+ * Everything that determines a run except the seed: the input of a simulation. The nested records
+ * are its parts.
  *
  * @param durationNanos the end of the run
  * @param cluster the nodes
@@ -301,8 +302,10 @@ public record Setup(
      *     until its writes are durable
      * @param buffer where writes wait for that
      * @param queue the greatest number of clients' requests that wait for it; 0 for no limit
-     * @param exceptionsCrash whether an exception in a handler crashes the node, instead of ending the simulation
-     * @param checksSteps whether the protocol's rules of single steps are checked, which changes no hash
+     * @param exceptionsCrash whether an exception in a handler crashes the node, instead of ending
+     *     the simulation
+     * @param checksSteps whether the protocol's rules of single steps are checked, which changes no
+     *     hash
      */
     public record Work(
             Latency handler,
@@ -375,7 +378,8 @@ public record Setup(
      * @param topology latencies and order
      * @param loss the probability that any message is lost
      * @param single links with other properties
-     * @param retransmitNanos what TCP's first timeout adds to the round trip; 0 if lost messages are never sent again
+     * @param retransmitNanos what TCP's first timeout adds to the round trip; 0 if lost messages
+     *     are never sent again
      */
     public record Links(
             Topology topology,
@@ -412,7 +416,10 @@ public record Setup(
         return kinds;
     }
 
-    /** Whether a client has a workload or a step of the script. An idle one must not change what the others do. */
+    /**
+     * Whether a client has a workload or a step of the script. An idle one must not change what the
+     * others do.
+     */
     public boolean works(ClientPlan client) {
         return client.workload != null
                 || script.stream().anyMatch(step -> step.client().equals(client.settings.id()));
@@ -445,7 +452,10 @@ public record Setup(
             this(settings, workload, workloadSettings, "");
         }
 
-        /** Whether the client has a session with a coordination service, and does only what its workload says. */
+        /**
+         * Whether the client has a session with a coordination service, and does only what its
+         * workload says.
+         */
         public boolean hasSession() {
             return workload != null
                     && workload.factory().apply(workloadSettings, 1).needsSessions();
@@ -487,8 +497,8 @@ public record Setup(
     }
 
     /**
-     * The faults that were removed before a fault at the same moment. They are remembered so that the remaining fault keeps its random
-     * choices.
+     * The faults that were removed before a fault at the same moment. They are remembered so that
+     * the remaining fault keeps its random choices.
      *
      * @param faults their number
      * @param ofItsKind whether one of them was of the same kind

@@ -1,8 +1,8 @@
 package dev.anachron.scenario;
 
 /**
- * One setting of a set-up as reports show it in headings and legends, such as {@code read-quorum: 2}. Settings known to have no effect get
- * none.
+ * One setting of a set-up as reports show it in headings and legends, such as
+ * {@code read-quorum: 2}. Settings known to have no effect get none.
  *
  * @param party the client, group or node that has it; empty for the whole cluster
  */
@@ -21,7 +21,10 @@ public record SetupValue(Rank rank, String party, String key, String value, Topi
         OTHER
     }
 
-    /** Decides when a report shows the value. Each constant says what the value is, and then when it is shown. */
+    /**
+     * Decides when a report shows the value. Each constant says what the value is, and then when it
+     * is shown.
+     */
     public enum Rank {
         /** The protocol or the number of nodes: always, and without its key. */
         NAME,
@@ -31,7 +34,9 @@ public record SetupValue(Rank rank, String party, String key, String value, Topi
         MAIN,
         /** A default timeout that has grown with the distances: always. */
         GROWN,
-        /** The file states it about the store, its disks, clocks and regions, or the clients' reads. */
+        /**
+         * The file states it about the store, its disks, clocks and regions, or the clients' reads.
+         */
         STATED,
         /** The file states it about the load or the network: only if variants differ in it. */
         BACKGROUND,

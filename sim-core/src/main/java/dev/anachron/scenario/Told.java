@@ -8,9 +8,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The texts and slides that a scenario's author wrote for its report, besides the story, and which of them a user's changes have outdated.
+ * The texts and slides that a scenario's author wrote for its report, besides the story, and which
+ * of them a user's changes have outdated.
  *
- * @param answer the answer to the question, in sentences with values from runs; {@link Subject#NONE} to derive it
+ * @param answer the answer to the question, in sentences with values from runs;
+ *     {@link Subject#NONE} to derive it
  * @param about the measure or promise that the question is about; {@link Subject#NONE} to derive it
  * @param questions questions to readers about what will happen
  * @param changed the variants with another set-up or seed than the author knew; the scenario as

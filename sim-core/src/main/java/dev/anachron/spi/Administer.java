@@ -6,16 +6,16 @@ import dev.anachron.base.NodeId;
 import java.util.List;
 
 /**
- * An operator's instruction to the leader. It reaches the node without a network, as if typed there, and gets no
- * answer. A protocol without such instructions ignores it.
+ * An operator's instruction to the leader. It reaches the node without a network, as if typed
+ * there, and gets no answer. A protocol without such instructions ignores it.
  */
 public sealed interface Administer extends Message {
     /** The node that the instruction is about. */
     NodeId node();
 
     /**
-     * All nodes of the same change, including this one. The leader gets one instruction for each, in this order, so a
-     * protocol that changes one server at a time can ignore the list.
+     * All nodes of the same change, including this one. The leader gets one instruction for each,
+     * in this order, so a protocol that changes one server at a time can ignore the list.
      */
     default List<NodeId> together() {
         return List.of(node());

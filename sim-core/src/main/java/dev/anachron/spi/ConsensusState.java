@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's inner state, for the checks of {@link StepRules} that its facts cannot answer. Each method is optional. It is read after each
- * handler, and changes no hash.
+ * A node's inner state, for the checks of {@link StepRules} that its facts cannot answer. Each
+ * method is optional. It is read after each handler, and changes no hash.
  */
 public interface ConsensusState {
     /** For a number that the node does not report. */
@@ -22,8 +22,8 @@ public interface ConsensusState {
     }
 
     /**
-     * The groups of which it needs a quorum each: its members, or old and new ones. If there is no group, all nodes vote, and quorums
-     * are not checked after a change of members.
+     * The groups of which it needs a quorum each: its members, or old and new ones. If there is no
+     * group, all nodes vote, and quorums are not checked after a change of members.
      */
     default List<List<NodeId>> voters() {
         return List.of();
@@ -34,7 +34,10 @@ public interface ConsensusState {
         return UNKNOWN;
     }
 
-    /** The state after the last entry that it applied, in an order that all replicas share; null if it does not say. */
+    /**
+     * The state after the last entry that it applied, in an order that all replicas share; null if
+     * it does not say.
+     */
     default @Nullable Described stateMachine() {
         return null;
     }

@@ -3,8 +3,8 @@ package dev.anachron.spi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The consistency that a client demands of one operation. Each protocol offers its own levels ({@link
- * Service#reads()}) and defines them.
+ * The consistency that a client demands of one operation. Each protocol offers its own levels
+ * ({@link Service#reads()}) and defines them.
  *
  * @param text as scenarios write it
  */
@@ -15,7 +15,10 @@ public record ConsistencyLevel(String text) {
     /** The value of the leader, which does not check that it still leads. */
     public static final ConsistencyLevel LEADER = new ConsistencyLevel("leader");
 
-    /** Like {@link #LEADER}, but without uncommitted changes, in a store whose other reads show them. */
+    /**
+     * Like {@link #LEADER}, but without uncommitted changes, in a store whose other reads show
+     * them.
+     */
     public static final ConsistencyLevel COMMITTED = new ConsistencyLevel("committed");
 
     /** The newest value of a majority of the replicas, or of the number in the settings. */

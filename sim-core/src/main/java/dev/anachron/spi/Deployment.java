@@ -5,7 +5,8 @@ import dev.anachron.base.NodeId;
 import java.util.List;
 
 /**
- * A cluster as a scenario describes it. A protocol reads it to say what it offers clients, and to reject impossible settings.
+ * A cluster as a scenario describes it. A protocol reads it to say what it offers clients, and to
+ * reject impossible settings.
  *
  * @param nodes every node, in the scenario's order
  * @param regions where they are

@@ -12,22 +12,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fact that a node notes about itself, in the common terms of replicated logs. Checkers, charts and measures
- * read them. Facts also steer the run in two ways: faults can wait for them, and open clients hold requests back until the first leader.
+ * A fact that a node notes about itself, in the common terms of replicated logs. Checkers, charts
+ * and measures read them. Facts also steer the run in two ways: faults can wait for them, and open
+ * clients hold requests back until the first leader.
  */
 public sealed interface Fact extends Described {
     /**
      * The node took this role in this epoch.
      *
      * @param role the protocol's own word, for example {@code leader}
-     * @param era the protocol's word for an epoch: {@code term}, {@code view}; not part of the description
-     * @param leads whether a node in this role orders the writes of the others; not part of the description
+     * @param era the protocol's word for an epoch: {@code term}, {@code view}; not part of the
+     *     description
+     * @param leads whether a node in this role orders the writes of the others; not part of the
+     *     description
      * @param kind the function of the role; not part of the description
      */
     record Role(String role, String era, long epoch, boolean leads, RoleKind kind) implements Fact {
         private static final List<String> LEADING = List.of("leader", "primary");
 
-        /** A role whose kind follows from its word, such as {@code candidate} or {@code proposer}. */
+        /**
+         * A role whose kind follows from its word, such as {@code candidate} or {@code proposer}.
+         */
         public Role(String role, String era, long epoch, boolean leads) {
             this(role, era, epoch, leads, RoleKind.of(role));
         }
@@ -133,8 +138,8 @@ public sealed interface Fact extends Described {
     }
 
     /**
-     * The node accepted a value for an instance, in place of an earlier one. A value is chosen when a majority has
-     * accepted it.
+     * The node accepted a value for an instance, in place of an earlier one. A value is chosen when
+     * a majority has accepted it.
      *
      * @param proposal the ballot and the instance
      */
@@ -146,8 +151,8 @@ public sealed interface Fact extends Described {
     }
 
     /**
-     * The node knows, or believes, this value to be chosen for an instance: its decision, in the words of
-     * consensus.
+     * The node knows, or believes, this value to be chosen for an instance: its decision, in the
+     * words of consensus.
      *
      * @param proposal the instance, and a ballot with which it was chosen
      * @param command the client's command; null for a value without one
@@ -178,7 +183,10 @@ public sealed interface Fact extends Described {
             RELEASED("released by"),
             /** The lease ran out. */
             EXPIRED("lease over for"),
-            /** The client's session ended, and everything that it had in a coordination service with it. */
+            /**
+             * The client's session ended, and everything that it had in a coordination service with
+             * it.
+             */
             SESSION_ENDED("session over for");
 
             private final String words;
@@ -213,7 +221,8 @@ public sealed interface Fact extends Described {
      *
      * @param path of the node, without the first slash
      * @param children whether it is about the names below that node
-     * @param seen the answer to its question; null when the service told the client that there was a change
+     * @param seen the answer to its question; null when the service told the client that there was
+     *     a change
      * @param at the state that the server had then
      */
     record Informed(String path, boolean children, @Nullable Value seen, Version at)
@@ -238,8 +247,9 @@ public sealed interface Fact extends Described {
     }
 
     /**
-     * A snapshot has taken the place of the node's log up to this entry: its own ({@code installed} is
-     * false), or another one that also takes the place of its state, received or read from its disk.
+     * A snapshot has taken the place of the node's log up to this entry: its own ({@code installed}
+     * is false), or another one that also takes the place of its state, received or read from its
+     * disk.
      */
     record Snapshot(Version last, boolean installed) implements Fact {
         @Override
@@ -249,13 +259,15 @@ public sealed interface Fact extends Described {
     }
 
     /**
-     * A coordinator gave a write its version. In a store without a leader, a write begins with this fact.
+     * A coordinator gave a write its version. In a store without a leader, a write begins with this
+     * fact.
      *
      * @param value what the object holds in that version; not described, since what the coordinator
      *     sends and saves says it
-     * @param madeOf the versions of the object that the coordinator changed into that value; null when every
-     *     replica executes the command itself on what it has; not described either
-     * @param past the versions that it replaces, in a store that keeps all others as siblings; null if the greater version wins; not described either
+     * @param madeOf the versions of the object that the coordinator changed into that value; null
+     *     when every replica executes the command itself on what it has; not described either
+     * @param past the versions that it replaces, in a store that keeps all others as siblings; null
+     *     if the greater version wins; not described either
      */
     record Written(
             Version version,
@@ -297,7 +309,8 @@ public sealed interface Fact extends Described {
     /**
      * The node stored a version of an object, or removed it.
      *
-     * @param content tells two writes apart that got the same version; null if the node does not say it; not described
+     * @param content tells two writes apart that got the same version; null if the node does not
+     *     say it; not described
      */
     record Stored(
             Version version, Holding holding, @Nullable Content content) implements Fact {
@@ -317,9 +330,15 @@ public sealed interface Fact extends Described {
             BESIDE("keeps beside others"),
             /** The node holds the version for another node. */
             HINTED("keeps for another"),
-            /** The node gives up a hint, since the other node has the version or stayed away too long. */
+            /**
+             * The node gives up a hint, since the other node has the version or stayed away too
+             * long.
+             */
             DISCARDED("discards"),
-            /** The node no longer has the version: others replaced it, or it was a deletion and is forgotten. */
+            /**
+             * The node no longer has the version: others replaced it, or it was a deletion and is
+             * forgotten.
+             */
             DROPPED("drops");
 
             private final String words;

@@ -2,7 +2,10 @@ package dev.anachron.spi;
 
 import java.util.List;
 
-/** A way in which the world can fail a protocol. Each fault causes some of them, and each protocol tolerates some. */
+/**
+ * A way in which the world can fail a protocol. Each fault causes some of them, and each protocol
+ * tolerates some.
+ */
 public enum FailureMode {
     /** Messages, processes or disks take longer. */
     DELAY,

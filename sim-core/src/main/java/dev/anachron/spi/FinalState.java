@@ -9,10 +9,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * What a store holds at the end of a run, once its nodes have told each other all that they know. It decides which
- * acknowledged changes are lost where versions cannot: a merge or a commit may drop a change and keep a later one.
+ * What a store holds at the end of a run, once its nodes have told each other all that they know.
+ * It decides which acknowledged changes are lost where versions cannot: a merge or a commit may
+ * drop a change and keep a later one.
  *
- * <p>A protocol computes it, since the clients' answers would miss unread data, and running on until all faults heal might never end.
+ * <p>A protocol computes it, since the clients' answers would miss unread data, and running on
+ * until all faults heal might never end.
  *
  * @param objects those that were written, by name
  */
@@ -26,7 +28,8 @@ public record FinalState(SortedMap<String, Content> objects) {
      *
      * @param initial its value before the first write
      * @param values its value; several if replicas will go on to differ
-     * @param writers the transactions whose writes took effect on it, as {@code Action.writer} names them
+     * @param writers the transactions whose writes took effect on it, as {@code Action.writer}
+     *     names them
      */
     public record Content(Value initial, List<Value> values, SortedSet<String> writers) {
         /** An object of a store without transactions. */

@@ -1,8 +1,8 @@
 package dev.anachron.spi;
 
 /**
- * Group commit (DeWitt and others, "Implementation techniques for main memory database systems", 1984). The engine does it
- * for every protocol that lists this setting.
+ * Group commit (DeWitt and others, "Implementation techniques for main memory database systems",
+ * 1984). The engine does it for every protocol that lists this setting.
  */
 public final class GroupCommit {
     public static final Setting SETTING = Setting.flag(

@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Promises that a protocol keeps in every run that meets the preconditions and has no other failures than those that it
- * tolerates: {@code KeptPromises.of("linearizable").when(reads(STRONG)).unless(WRONG_CLOCKS)}. Bug switches are off.
+ * Promises that a protocol keeps in every run that meets the preconditions and has no other
+ * failures than those that it tolerates:
+ * {@code KeptPromises.of("linearizable").when(reads(STRONG)).unless(WRONG_CLOCKS)}. Bug switches
+ * are off.
  *
  * @param promises as {@code expect} names them
  */
@@ -17,7 +19,9 @@ public record KeptPromises(
         tolerated = tolerated.stream().sorted().toList();
     }
 
-    /** Promises that are kept with any settings, despite all {@link FailureMode#BENIGN} failures. */
+    /**
+     * Promises that are kept with any settings, despite all {@link FailureMode#BENIGN} failures.
+     */
     public static KeptPromises of(String... promises) {
         return new KeptPromises(List.of(promises), List.of(), FailureMode.BENIGN);
     }

@@ -1,13 +1,16 @@
 package dev.anachron.spi;
 
 /**
- * What a cluster needs in order to serve its clients again after faults. A hunt (a search over many runs) reports a cluster that has all it
- * needs and still does not serve.
+ * What a cluster needs in order to serve its clients again after faults. A hunt (a search over many
+ * runs) reports a cluster that has all it needs and still does not serve.
  *
- * @param spareNodes how many nodes may stay down, paused or cut off; negative if the cluster need not recover at all
- * @param despitePartialLinks whether those nodes may also stay connected in one direction, or to some nodes only
+ * @param spareNodes how many nodes may stay down, paused or cut off; negative if the cluster need
+ *     not recover at all
+ * @param despitePartialLinks whether those nodes may also stay connected in one direction, or to
+ *     some nodes only
  * @param converges whether all replicas come to agree when clients change nothing any more
- * @param catchesUp whether each node {@linkplain Fact.Apply applies} the whole log when all faults are over
+ * @param catchesUp whether each node {@linkplain Fact.Apply applies} the whole log when all faults
+ *     are over
  */
 public record Liveness(
         int spareNodes, boolean despitePartialLinks, boolean converges, boolean catchesUp) {

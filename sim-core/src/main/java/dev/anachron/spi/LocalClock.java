@@ -1,8 +1,8 @@
 package dev.anachron.spi;
 
 /**
- * A node's two clocks: timers go by the monotonic one, and the wall clock is set to the time of day. Both may be
- * wrong and run at the wrong speed; only the wall clock jumps.
+ * A node's two clocks: timers go by the monotonic one, and the wall clock is set to the time of
+ * day. Both may be wrong and run at the wrong speed; only the wall clock jumps.
  */
 public interface LocalClock {
     /** The monotonic clock: its zero means nothing, it never jumps, it may drift or stand still. */

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's state, for faults that strike a leader and for the report. Each protocol describes it in its own words.
- * The state changes only when the node does something, never because time passes.
+ * A node's state, for faults that strike a leader and for the report. Each protocol describes it in
+ * its own words. The state changes only when the node does something, never because time passes.
  *
  * @param role the protocol's own word, for example {@code leader}
  * @param epoch its term, view or epoch
@@ -46,7 +46,8 @@ public record NodeState(
     /**
      * What a field means to the pictures that show it outside the list of fields.
      *
-     * @param label the word before the number of an epoch or token; the follower of a match index; the members in brief
+     * @param label the word before the number of an epoch or token; the follower of a match index;
+     *     the members in brief
      */
     public record Meaning(Kind kind, String label) {
         /** For a field that is only listed. */
@@ -65,7 +66,10 @@ public record NodeState(
             MATCH,
             /** The nodes of whom it needs a majority. */
             MEMBERS,
-            /** For a node that is no full member: the name says what the node is, and the value what it lacks. */
+            /**
+             * For a node that is no full member: the name says what the node is, and the value what
+             * it lacks.
+             */
             DUTY,
             /** Like {@link #DUTY}, for a node whose replies count for no quorum. */
             NO_VOTE;

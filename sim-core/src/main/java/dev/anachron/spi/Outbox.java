@@ -4,9 +4,9 @@ import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 
 /**
- * The only way in which a node acts on the world. The engine applies an outbox after the handler has returned: first
- * it saves facts to the disk, then it sends messages and starts timers. So no message says anything that a crash
- * could make the node forget.
+ * The only way in which a node acts on the world. The engine applies an outbox after the handler
+ * has returned: first it saves facts to the disk, then it sends messages and starts timers. So no
+ * message says anything that a crash could make the node forget.
  */
 public interface Outbox {
     void send(NodeId to, Message message);
@@ -34,15 +34,16 @@ public interface Outbox {
     void note(Fact fact);
 
     /**
-     * Says why this node does not do what a node or client has asked of it, for stories. It sends nothing, and changes
-     * no hash.
+     * Says why this node does not do what a node or client has asked of it, for stories. It sends
+     * nothing, and changes no hash.
      *
      * @param why a clause in the past tense: {@code its log was more up to date}
      */
     default void refuses(NodeId asker, Described why) {}
 
     /**
-     * Says for what this node waits before it can answer a node or client, for stories. It changes no hash.
+     * Says for what this node waits before it can answer a node or client, for stories. It changes
+     * no hash.
      *
      * @param what such as {@code a majority of the acceptors}; best as {@link AwaitedAnswers}
      */
@@ -55,7 +56,10 @@ public interface Outbox {
      */
     default void log(String level, String text) {}
 
-    /** Whether this run keeps logs; sweeps and hunts do not. The answer must change nothing but the log. */
+    /**
+     * Whether this run keeps logs; sweeps and hunts do not. The answer must change nothing but the
+     * log.
+     */
     default boolean keepsLog() {
         return false;
     }

@@ -9,8 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a protocol's author implements: it creates the nodes, and tells the simulator the protocol's settings, promises and interface for
- * clients. Only {@link #name()} and {@link #create} are required.
+ * What a protocol's author implements: it creates the nodes, and tells the simulator the protocol's
+ * settings, promises and interface for clients. Only {@link #name()} and {@link #create} are
+ * required.
  */
 public interface Protocol {
     /** As scenarios write it, for example {@code raft}. */
@@ -30,16 +31,17 @@ public interface Protocol {
     }
 
     /**
-     * The types of the messages that nodes send each other, mostly one sealed interface: a scenario may name its
-     * records. If there are none, every name in a scenario is taken for right.
+     * The types of the messages that nodes send each other, mostly one sealed interface: a scenario
+     * may name its records. If there are none, every name in a scenario is taken for right.
      */
     default List<Class<? extends Message>> messages() {
         return List.of();
     }
 
     /**
-     * The types of the timers that nodes set: records, or a sealed interface of them. A scenario may name one by its
-     * class, whose name must be the first word of its description. If there are none, every name is taken for right.
+     * The types of the timers that nodes set: records, or a sealed interface of them. A scenario
+     * may name one by its class, whose name must be the first word of its description. If there are
+     * none, every name is taken for right.
      */
     default List<Class<? extends Timer>> timers() {
         return List.of();
@@ -51,8 +53,9 @@ public interface Protocol {
     }
 
     /**
-     * The parts of a scenario's demand that such a cluster cannot meet; empty for none. By default a cluster without a
-     * leader refuses conditions, since a node can only test one if it knows all commands before.
+     * The parts of a scenario's demand that such a cluster cannot meet; empty for none. By default
+     * a cluster without a leader refuses conditions, since a node can only test one if it knows all
+     * commands before.
      */
     default List<Objection> objections(Deployment deployment, Demand demand) {
         if (demand instanceof Demand.Conditions) {
@@ -66,7 +69,10 @@ public interface Protocol {
         return List.of();
     }
 
-    /** Why nodes with these two settings cannot read each other's messages and disks; empty if they can. */
+    /**
+     * Why nodes with these two settings cannot read each other's messages and disks; empty if they
+     * can.
+     */
     default List<Objection> incompatibilities(Settings settings, Settings other) {
         return List.of();
     }
@@ -84,22 +90,34 @@ public interface Protocol {
         return true;
     }
 
-    /** The rules that each step of its nodes keeps, such as {@link StepRules#RAFT}. With them a search finds mistakes before these do harm. */
+    /**
+     * The rules that each step of its nodes keeps, such as {@link StepRules#RAFT}. With them a
+     * search finds mistakes before these do harm.
+     */
     default StepRules stepRules(Deployment deployment) {
         return StepRules.NONE;
     }
 
-    /** What such a cluster needs in order to serve again after faults; by default a majority of its nodes. */
+    /**
+     * What such a cluster needs in order to serve again after faults; by default a majority of its
+     * nodes.
+     */
     default Liveness liveness(Deployment deployment) {
         return Liveness.majority(deployment);
     }
 
-    /** The longest ordinary wait for the first leader; 0 if the cluster starts with one, or if that is unknown. */
+    /**
+     * The longest ordinary wait for the first leader; 0 if the cluster starts with one, or if that
+     * is unknown.
+     */
     default long firstElectionNanos(Settings settings) {
         return 0;
     }
 
-    /** The longest time that a node waits before it tries again, which extends the deadline of {@code termination}. */
+    /**
+     * The longest time that a node waits before it tries again, which extends the deadline of
+     * {@code termination}.
+     */
     default long longestTimeoutNanos(Settings settings) {
         return 0;
     }
@@ -129,7 +147,10 @@ public interface Protocol {
         return transactions();
     }
 
-    /** Whether the protocol's nodes know such commands. Few serve {@link Command.Generate} or {@link LogRequest}. */
+    /**
+     * Whether the protocol's nodes know such commands. Few serve {@link Command.Generate} or
+     * {@link LogRequest}.
+     */
     default boolean serves(Class<? extends Command> kind) {
         return kind != Command.Generate.class && kind != LogRequest.class;
     }
@@ -150,8 +171,8 @@ public interface Protocol {
     }
 
     /**
-     * How many messages of this run did not use the network, such as those to a service beside the cluster, up to the last
-     * answer to a client.
+     * How many messages of this run did not use the network, such as those to a service beside the
+     * cluster, up to the last answer to a client.
      */
     default long localMessages() {
         return 0;
@@ -163,8 +184,8 @@ public interface Protocol {
     }
 
     /**
-     * The number of messages or timers in one burst, unexplained by requests, at which a run is stopped as a storm. A protocol
-     * that never rests by design returns {@link Long#MAX_VALUE}.
+     * The number of messages or timers in one burst, unexplained by requests, at which a run is
+     * stopped as a storm. A protocol that never rests by design returns {@link Long#MAX_VALUE}.
      */
     default long stormLimit() {
         return 300_000;
@@ -175,38 +196,41 @@ public interface Protocol {
         return true;
     }
 
-    /** Whether clients have sessions that end with their heartbeats, as in ZooKeeper ({@link SessionMessage}). */
+    /**
+     * Whether clients have sessions that end with their heartbeats, as in ZooKeeper
+     * ({@link SessionMessage}).
+     */
     default boolean keepsSessions(Settings settings) {
         return false;
     }
 
     /**
-     * This protocol in a cluster with {@code shards}. By default each shard runs it by itself. A protocol whose nodes
-     * work across shards returns one that knows them all.
+     * This protocol in a cluster with {@code shards}. By default each shard runs it by itself. A
+     * protocol whose nodes work across shards returns one that knows them all.
      */
     default Protocol sharded(Shards shards) {
         return this;
     }
 
     /**
-     * Whether nodes rely on connections that keep the order of messages, as TCP does. Then links keep it, unless the
-     * scenario says otherwise.
+     * Whether nodes rely on connections that keep the order of messages, as TCP does. Then links
+     * keep it, unless the scenario says otherwise.
      */
     default boolean reliesOnOrder() {
         return false;
     }
 
     /**
-     * This protocol for one run. One that holds something outside of the simulation, such as processes, returns a new
-     * object, which is closed at the end of the run.
+     * This protocol for one run. One that holds something outside of the simulation, such as
+     * processes, returns a new object, which is closed at the end of the run.
      */
     default Protocol opened() {
         return this;
     }
 
     /**
-     * What these nodes hold together at the end of a run; null if the facts that they noted say it. Nodes that were down
-     * have been started from their disks. It is not part of a run's hash.
+     * What these nodes hold together at the end of a run; null if the facts that they noted say it.
+     * Nodes that were down have been started from their disks. It is not part of a run's hash.
      */
     default @Nullable FinalState finalState(List<Node> nodes) {
         return null;

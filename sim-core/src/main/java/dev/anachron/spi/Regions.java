@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The regions of a cluster and their nodes.
  *
- * @param nodes by region, in the scenario's order; a region may have none, a node need not be in any
+ * @param nodes by region, in the scenario's order; a region may have none, a node need not be in
+ *     any
  */
 public record Regions(SortedMap<String, List<NodeId>> nodes) {
     /** No regions. */

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's part in a replicated log that belongs to another protocol, which keeps its data there as on a disk. The
- * other protocol passes on all messages and timers that are not its own.
+ * A node's part in a replicated log that belongs to another protocol, which keeps its data there as
+ * on a disk. The other protocol passes on all messages and timers that are not its own.
  */
 public interface ReplicatedLog extends Node {
     /** Makes such nodes. */

@@ -12,18 +12,22 @@ import dev.anachron.base.VersionVector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's request. A retry has the same client and serial number, so that a store recognises it (Raft
- * dissertation, section 6.3).
+ * A client's request. A retry has the same client and serial number, so that a store recognises it
+ * (Raft dissertation, section 6.3).
  *
  * @param client the client to answer
- * @param serial the client's count of operations, from 1; with dotted versions, the connections of an open client count together
+ * @param serial the client's count of operations, from 1; with dotted versions, the connections of
+ *     an open client count together
  * @param attempt counts how often the client has sent this request, from 1; an answer repeats it
  * @param command the operation
  * @param level the consistency that the client demands
  * @param atLeast the answering replica must have applied this version
- * @param context the versions of the object that the client has read: its change replaces these (Dynamo, section 4.1)
- * @param timestampNanos the time that the client gave its change, which orders it; 0 if the store decides
- * @param forLeader whether the client takes the node for the leader, and would rather be redirected than read a replica
+ * @param context the versions of the object that the client has read: its change replaces these
+ *     (Dynamo, section 4.1)
+ * @param timestampNanos the time that the client gave its change, which orders it; 0 if the store
+ *     decides
+ * @param forLeader whether the client takes the node for the leader, and would rather be redirected
+ *     than read a replica
  * @param router the router that passed it on and gets the answer; null if there is none
  */
 public record Request(

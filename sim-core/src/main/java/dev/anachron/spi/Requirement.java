@@ -8,11 +8,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A condition without which a {@link Setting} has no effect: {@code acks} needs {@code replication: semi-sync}. The loader warns of a
- * scenario that gives the setting without meeting the condition.
+ * A condition without which a {@link Setting} has no effect: {@code acks} needs
+ * {@code replication: semi-sync}. The loader warns of a scenario that gives the setting without
+ * meeting the condition.
  *
  * @param text completes "it needs …"
- * @param name for a setting that is a list of names, the one name that needs the condition; empty if the whole setting does
+ * @param name for a setting that is a list of names, the one name that needs the condition; empty
+ *     if the whole setting does
  */
 public record Requirement(String text, Predicate<Situation> test, String name) {
     /** A requirement of a whole setting. */
@@ -30,7 +32,8 @@ public record Requirement(String text, Predicate<Situation> test, String name) {
      * @param settings those of the same protocol or workload, including defaults
      * @param versions the settings of all versions of this protocol in the cluster
      * @param nodes the number of nodes in all shards
-     * @param levels the levels of all reads and writes; a guarantee of a client counts as {@code session}
+     * @param levels the levels of all reads and writes; a guarantee of a client counts as
+     *     {@code session}
      * @param readLevels the levels of reads only
      * @param commands the kinds of commands that clients may send
      * @param failures those that the faults, the clocks and limited bandwidth cause
@@ -84,7 +87,10 @@ public record Requirement(String text, Predicate<Situation> test, String name) {
                         || situation.settings().duration(setting) < situation.durationNanos());
     }
 
-    /** A time by a node's own clock can come before the run ends. A wrong clock or an early timer may reach any. */
+    /**
+     * A time by a node's own clock can come before the run ends. A wrong clock or an early timer
+     * may reach any.
+     */
     public static Requirement reached(String setting, String text) {
         return new Requirement(
                 text,
@@ -116,8 +122,8 @@ public record Requirement(String text, Predicate<Situation> test, String name) {
     }
 
     /**
-     * This requirement for a setting that also makes messages longer, which matters on a link with limited bandwidth. Such
-     * a link both delays and loses messages.
+     * This requirement for a setting that also makes messages longer, which matters on a link with
+     * limited bandwidth. Such a link both delays and loses messages.
      */
     public Requirement orLimitedBandwidth() {
         return new Requirement(
@@ -126,7 +132,10 @@ public record Requirement(String text, Predicate<Situation> test, String name) {
                         && situation.failures().contains(FailureMode.LOSS)));
     }
 
-    /** This requirement for any version in the cluster, since a node also reacts to what other versions do. */
+    /**
+     * This requirement for any version in the cluster, since a node also reacts to what other
+     * versions do.
+     */
     public Requirement inAnyVersion() {
         return new Requirement(
                 text,

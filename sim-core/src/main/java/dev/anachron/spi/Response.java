@@ -23,7 +23,8 @@ public sealed interface Response extends Message {
      *
      * @param value the result
      * @param version the write that made the value a read returned, or that this write is
-     * @param position the last entry that the answering replica had applied; the session remembers it
+     * @param position the last entry that the answering replica had applied; the session remembers
+     *     it
      * @param context the versions of the object that the client knows from now on
      */
     record Done(
@@ -34,7 +35,10 @@ public sealed interface Response extends Message {
             Version position,
             VersionVector context)
             implements Response {
-        /** For stores whose versions have an order, so that clients need not name the ones they know. */
+        /**
+         * For stores whose versions have an order, so that clients need not name the ones they
+         * know.
+         */
         public Done(long serial, long attempt, Value value, Version version, Version position) {
             this(serial, attempt, value, version, position, VersionVector.NONE);
         }
@@ -102,7 +106,9 @@ public sealed interface Response extends Message {
         }
     }
 
-    /** Not done here, certainly without effect: what the session has seen was lost with its epoch. */
+    /**
+     * Not done here, certainly without effect: what the session has seen was lost with its epoch.
+     */
     record Lost(long serial, long attempt, Version token) implements Response {
         @Override
         public void describe(Description to) {
@@ -130,7 +136,10 @@ public sealed interface Response extends Message {
         }
     }
 
-    /** Not done, certainly without effect: this node knows too few replicas to be up. Another node may know better. */
+    /**
+     * Not done, certainly without effect: this node knows too few replicas to be up. Another node
+     * may know better.
+     */
     record Unavailable(long serial, long attempt, Described why) implements Response {
         @Override
         public void describe(Description to) {

@@ -1,8 +1,14 @@
 package dev.anachron.spi;
 
-/** The function of a role, whatever a protocol calls it. Checkers and pictures use this, not the role's word. */
+/**
+ * The function of a role, whatever a protocol calls it. Checkers and pictures use this, not the
+ * role's word.
+ */
 public enum RoleKind {
-    /** The role that takes writes. A node in it may not lead yet, or may be one of several primaries. */
+    /**
+     * The role that takes writes. A node in it may not lead yet, or may be one of several
+     * primaries.
+     */
     LEADER,
     /** Asks for votes in an epoch of its own. */
     CANDIDATE,
@@ -23,7 +29,10 @@ public enum RoleKind {
         return this == CANDIDATE || this == PRE_CANDIDATE || this == LOOKING || this == PROPOSER;
     }
 
-    /** The kind for a node that names its role by a word alone, as users' protocols, programs and hosted libraries do. */
+    /**
+     * The kind for a node that names its role by a word alone, as users' protocols, programs and
+     * hosted libraries do.
+     */
     static RoleKind of(String role) {
         return switch (role) {
             case "candidate" -> CANDIDATE;

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An answer on its way through a router.
  *
- * @param beyond the party on the other side of the router: the client on the way to the router, and the answering node on the way from it
+ * @param beyond the party on the other side of the router: the client on the way to the router, and
+ *     the answering node on the way from it
  * @param response the answer
  */
 public record Routed(NodeId beyond, Response response) implements Message {

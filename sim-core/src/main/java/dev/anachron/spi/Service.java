@@ -6,20 +6,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a protocol tells clients about its cluster: which nodes to ask, and which consistency levels it offers. A protocol takes
- * {@link #BY_LEADER} or {@link #BY_ANY_NODE} and changes what differs: {@code Service.BY_LEADER.reading(STRONG, EVENTUAL).writing(STRONG)}.
+ * What a protocol tells clients about its cluster: which nodes to ask, and which consistency levels
+ * it offers. A protocol takes {@link #BY_LEADER} or {@link #BY_ANY_NODE} and changes what differs:
+ * {@code Service.BY_LEADER.reading(STRONG, EVENTUAL).writing(STRONG)}.
  *
  * @param writers the nodes that take writes
  * @param reads the levels at which a client may read; the first is the default
  * @param writes the levels at which a client may write; the first is the default
- * @param heedsTokens whether a node compares the version that a read demands with the one it has applied
+ * @param heedsTokens whether a node compares the version that a read demands with the one it has
+ *     applied
  * @param keepsLocks whether it serves commands about locks
  * @param answers how many equal answers a client waits for: f + 1 if f nodes may lie
  * @param homes which node serves a command, where nodes have different tasks
  * @param leaders who leads in an epoch, where that is fixed beforehand
- * @param replicaReads the levels of reads that need no leader; by default eventual, session, bounded and quorum
- * @param dottedVersions whether the store uses dotted version vectors, so that one client's overlapping requests can share the versions
- *     that they have seen
+ * @param replicaReads the levels of reads that need no leader; by default eventual, session,
+ *     bounded and quorum
+ * @param dottedVersions whether the store uses dotted version vectors, so that one client's
+ *     overlapping requests can share the versions that they have seen
  * @param sums whether an addition returns the new sum
  */
 public record Service(

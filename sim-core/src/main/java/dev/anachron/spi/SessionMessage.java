@@ -6,8 +6,8 @@ import dev.anachron.base.Version;
 import java.util.List;
 
 /**
- * The messages that keep a client's session with a coordination service, beside its requests. A session is named after
- * its client: {@code c1/2} is the second one of c1.
+ * The messages that keep a client's session with a coordination service, beside its requests. A
+ * session is named after its client: {@code c1/2} is the second one of c1.
  */
 public sealed interface SessionMessage extends Message {
     /**
@@ -15,7 +15,8 @@ public sealed interface SessionMessage extends Message {
      *
      * @param seen the last entry whose effects the client has seen; the server must have it
      * @param watches the changes of which it still waits to be told
-     * @param connection the client's number for this connection, from 1, as TCP tells connections apart; 0 for none
+     * @param connection the client's number for this connection, from 1, as TCP tells connections
+     *     apart; 0 for none
      */
     record Connect(String session, Version seen, List<Watch> watches, long connection)
             implements SessionMessage {
@@ -45,7 +46,8 @@ public sealed interface SessionMessage extends Message {
     }
 
     /**
-     * Server to client: your session goes on here, and ends when I have not heard you for this long.
+     * Server to client: your session goes on here, and ends when I have not heard you for this
+     * long.
      *
      * @param connection that of the {@link Connect} that it answers; 0 answers any
      */
@@ -67,7 +69,8 @@ public sealed interface SessionMessage extends Message {
     /**
      * Server to client: I have heard you.
      *
-     * @param told how many changes the client was told of on this connection, so that it notices a lost one
+     * @param told how many changes the client was told of on this connection, so that it notices a
+     *     lost one
      */
     record Heard(String session, long told) implements SessionMessage {
         @Override

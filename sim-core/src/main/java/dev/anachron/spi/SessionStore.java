@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that a log of commands leads to: a {@link Store}, and each client's last command with its result, so
- * that a retry takes effect only once.
+ * The state that a log of commands leads to: a {@link Store}, and each client's last command with
+ * its result, so that a retry takes effect only once.
  */
 public final class SessionStore implements Described {
     private final Store store = new Store();

@@ -6,7 +6,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A setting of a protocol, a workload or a fault. The loader checks scenarios with it, and the reference lists it.
+ * A setting of a protocol, a workload or a fault. The loader checks scenarios with it, and the
+ * reference lists it.
  *
  * <p>Requirements are declared, so that the loader can point out a setting without effect. Watching
  * a run would not show that, since protocols read all settings at the start, and a second run per
@@ -50,12 +51,18 @@ public record Setting(
         return new Setting(name, kind, fallback, choices, meaning, List.of(all), freeValues);
     }
 
-    /** This setting with other values for a hunt to try. No promise may depend on it; choose thresholds that short runs reach. */
+    /**
+     * This setting with other values for a hunt to try. No promise may depend on it; choose
+     * thresholds that short runs reach.
+     */
     public Setting free(String... values) {
         return new Setting(name, kind, fallback, choices, meaning, requirements, List.of(values));
     }
 
-    /** This setting, a list of an enum's names, with a requirement for each name. The function returns null for a name without one. */
+    /**
+     * This setting, a list of an enum's names, with a requirement for each name. The function
+     * returns null for a name without one.
+     */
     public <E extends Enum<E>> Setting eachNeeding(
             E[] names, Function<E, @Nullable Requirement> requirement) {
         List<Requirement> all = new ArrayList<>();

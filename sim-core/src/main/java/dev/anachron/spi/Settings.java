@@ -23,9 +23,10 @@ public final class Settings {
 
     /**
      * Takes values by setting name: {@link Long} nanoseconds for a duration, {@link Range} for a
-     * range, {@link Latency} for a duration that is drawn, {@link String} for a choice, {@link Boolean}, {@link
-     * Long} for a number or a size in bytes, {@link Double} for a decimal number or a share, {@code
-     * List<String>} for names. A setting without default that was not given is missing.
+     * range, {@link Latency} for a duration that is drawn, {@link String} for a choice,
+     * {@link Boolean}, {@link Long} for a number or a size in bytes, {@link Double} for a decimal
+     * number or a share, {@code List<String>} for names. A setting without default that was not
+     * given is missing.
      */
     public static Settings of(Map<String, ?> values) {
         return new Settings(new TreeMap<>(values));

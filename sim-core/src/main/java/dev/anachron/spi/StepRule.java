@@ -1,6 +1,9 @@
 package dev.anachron.spi;
 
-/** A rule that each single step of a consensus protocol keeps. A mistake breaks one long before a client is harmed. */
+/**
+ * A rule that each single step of a consensus protocol keeps. A mistake breaks one long before a
+ * client is harmed.
+ */
 public enum StepRule {
     TERMS_NEVER_FALL("A node's term never falls, also across a restart."),
     PROMISES_NEVER_FALL(
@@ -31,7 +34,10 @@ public enum StepRule {
     SAFE_PROPOSALS(
             "A ballot is used once and has one value, and higher ballots keep a value that a quorum has accepted."),
     ONE_STATE_PER_POSITION("Replicas that have applied the same entries have the same state."),
-    /** Raft dissertation, section 6.3. The entries for one request must have equal contents, and those for different requests must not. */
+    /**
+     * Raft dissertation, section 6.3. The entries for one request must have equal contents, and
+     * those for different requests must not.
+     */
     EXECUTED_ONCE("A request that is in the log twice is executed once.");
 
     private final String sentence;

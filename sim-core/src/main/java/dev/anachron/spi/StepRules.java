@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The rules of single steps that a protocol keeps despite all {@link FailureMode#BENIGN} failures, and its quorums. They are
- * checked on the {@link Fact}s and the {@link ConsensusState} of its nodes.
+ * The rules of single steps that a protocol keeps despite all {@link FailureMode#BENIGN} failures,
+ * and its quorums. They are checked on the {@link Fact}s and the {@link ConsensusState} of its
+ * nodes.
  *
  * @param electionQuorum the number of votes or promises that a leader needs; 0 for a majority
- * @param commitQuorum the number of nodes that must have an entry, or confirm a read; 0 for a majority
+ * @param commitQuorum the number of nodes that must have an entry, or confirm a read; 0 for a
+ *     majority
  */
 public record StepRules(List<StepRule> rules, int electionQuorum, int commitQuorum) {
     public static final StepRules NONE = new StepRules(List.of(), 0, 0);

@@ -45,7 +45,10 @@ public final class Store implements Described {
         return znodes;
     }
 
-    /** Answers a read of a ZooKeeper node (znode), with the version of the last change of what was read. */
+    /**
+     * Answers a read of a ZooKeeper node (znode), with the version of the last change of what was
+     * read.
+     */
     public Cell look(ZnodeRequest asked) {
         if (asked.verb() == Verb.GET) {
             return read(asked.key());
@@ -54,7 +57,10 @@ public final class Store implements Described {
         return new Cell(znodes.look(asked), changed(asked.key(), children));
     }
 
-    /** The last change of a znode or object at this path, or with {@code children} of the names below it. */
+    /**
+     * The last change of a znode or object at this path, or with {@code children} of the names
+     * below it.
+     */
     public Version changed(String path, boolean children) {
         Version ofNode = znodes.changed(path, children);
         return children || !ofNode.equals(Version.NONE) ? ofNode : read(path).version();

@@ -3,9 +3,9 @@ package dev.anachron.spi;
 import dev.anachron.base.Described;
 
 /**
- * A timer is a record that carries its term or round, so that a node can tell a late one from a current one. It is
- * known by its value: setting an equal one again replaces it. It describes itself
- * as its name and values: {@code Heartbeat term=3}.
+ * A timer is a record that carries its term or round, so that a node can tell a late one from a
+ * current one. It is known by its value: setting an equal one again replaces it. It describes
+ * itself as its name and values: {@code Heartbeat term=3}.
  */
 public interface Timer extends Described {
     /** The first word of a timer's description, by which scenarios and stories name it. */
@@ -14,7 +14,9 @@ public interface Timer extends Described {
         return text.substring(0, text.indexOf(' '));
     }
 
-    /** Whether the timer fires even while the node waits for its disk; see {@link Message#isUrgent}. */
+    /**
+     * Whether the timer fires even while the node waits for its disk; see {@link Message#isUrgent}.
+     */
     default boolean isPunctual() {
         return false;
     }

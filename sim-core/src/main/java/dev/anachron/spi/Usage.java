@@ -14,7 +14,8 @@ import java.util.List;
  * @param commands all that clients sent
  * @param retries whether a client sent a request more than once
  * @param traitors how many of these nodes a fault made traitors
- * @param longestDelayNanos the longest time from the sending of a message until its receiver handled it
+ * @param longestDelayNanos the longest time from the sending of a message until its receiver
+ *     handled it
  */
 public record Usage(
         Deployment deployment,

@@ -11,13 +11,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The tree of nodes (znodes) of a coordination service such as ZooKeeper, as part of a {@link Store}. It opens and ends sessions, and
- * creates, lists and deletes nodes. Every node is ephemeral: it lives as long as the session that created it. Parents need not be created,
- * and lasting data is in the store's ordinary objects.
+ * The tree of nodes (znodes) of a coordination service such as ZooKeeper, as part of a
+ * {@link Store}. It opens and ends sessions, and creates, lists and deletes nodes. Every node is
+ * ephemeral: it lives as long as the session that created it. Parents need not be created, and
+ * lasting data is in the store's ordinary objects.
  */
 public final class Znodes {
     private final SortedMap<String, Znode> nodes = new TreeMap<>();
-    /** By parent: how many children it has ever had ({@code born}), which numbers the next one, and the last change of its children. */
+    /**
+     * By parent: how many children it has ever had ({@code born}), which numbers the next one, and
+     * the last change of its children.
+     */
     private final SortedMap<String, Parent> parents = new TreeMap<>();
     /** The open sessions, with the entries that opened them. */
     private final SortedMap<String, Version> sessions = new TreeMap<>();
@@ -72,7 +76,9 @@ public final class Znodes {
         return gone;
     }
 
-    /** The last change of a node, or of the names below it; {@link Version#NONE} when there is none. */
+    /**
+     * The last change of a node, or of the names below it; {@link Version#NONE} when there is none.
+     */
     public Version changed(String path, boolean children) {
         if (children) {
             return parents.getOrDefault(path, Parent.NEW).changed;

@@ -8,14 +8,20 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import org.jspecify.annotations.Nullable;
 
-/** Checks that followers keep what they acknowledged, and that a leader's matchIndex is true. An entry counts as acknowledged if the handler that stored it sent something to another node. */
+/**
+ * Checks that followers keep what they acknowledged, and that a leader's matchIndex is true. An
+ * entry counts as acknowledged if the handler that stored it sent something to another node.
+ */
 final class AcknowledgementCheck implements StepCheck {
     private final ConsensusGroup group;
 
     /** For each node, the fact about the last entry that it acknowledged. */
     private final @Nullable Noted[] acknowledged;
 
-    /** The facts of the present handler by which the node's log grew, and by which that log may have lost entries. */
+    /**
+     * The facts of the present handler by which the node's log grew, and by which that log may have
+     * lost entries.
+     */
     private @Nullable Noted gain;
 
     private @Nullable Noted loss;

@@ -9,14 +9,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a committed entry is stored by a quorum, and that a leader commits only up to an entry of its own term. Only the latest
- * committed entry is checked, since a log with it has all earlier ones.
+ * Checks that a committed entry is stored by a quorum, and that a leader commits only up to an
+ * entry of its own term. Only the latest committed entry is checked, since a log with it has all
+ * earlier ones.
  */
 final class CommitCheck implements StepCheck {
     private final ConsensusGroup group;
     private long highestIndex;
 
-    /** The fact of the present handler that commits more than any before, and the node's term then. */
+    /**
+     * The fact of the present handler that commits more than any before, and the node's term then.
+     */
     private @Nullable Noted advance;
 
     private long term;

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes that share a log, with all checks of their rules ({@link StepCheck}). The checks ask it whether a rule applies and whether some
- * nodes are a quorum, and report broken rules to it.
+ * The nodes that share a log, with all checks of their rules ({@link StepCheck}). The checks ask it
+ * whether a rule applies and whether some nodes are a quorum, and report broken rules to it.
  */
 final class ConsensusGroup {
     final List<NodeId> ids;
@@ -65,7 +65,10 @@ final class ConsensusGroup {
         ids.forEach(id -> nodes.put(id, new NodeSteps(id, nodes.size(), this)));
     }
 
-    /** Whether a rule is to be checked: it applies, is not yet broken, and no facts have contradicted each other. If so, this counts one test of it. */
+    /**
+     * Whether a rule is to be checked: it applies, is not yet broken, and no facts have
+     * contradicted each other. If so, this counts one test of it.
+     */
     boolean checks(StepRule rule) {
         long[] count = testCounts.get(rule);
         if (count == null || contradiction != null || broken.containsKey(rule)) {
@@ -103,8 +106,8 @@ final class ConsensusGroup {
     }
 
     /**
-     * Null if the nodes that {@code counts} accepts are a quorum of each group of voters. Otherwise a text such as "only n1; a quorum is 2
-     * of 3".
+     * Null if the nodes that {@code counts} accepts are a quorum of each group of voters. Otherwise
+     * a text such as "only n1; a quorum is 2 of 3".
      *
      * @param size 0 for a majority
      */

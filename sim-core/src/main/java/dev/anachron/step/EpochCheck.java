@@ -11,12 +11,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that terms, ballots and promises never fall. A node is bound to a term only once it has sent something in that term, so it may save the term that late. */
+/**
+ * Checks that terms, ballots and promises never fall. A node is bound to a term only once it has
+ * sent something in that term, so it may save the term that late.
+ */
 final class EpochCheck implements StepCheck {
     private final ConsensusGroup group;
     private final Bounds[] bounds;
 
-    /** By Paxos instance, the first decision. Once an instance is decided, a node may accept its value with any ballot. */
+    /**
+     * By Paxos instance, the first decision. Once an instance is decided, a node may accept its
+     * value with any ballot.
+     */
     private final Map<Long, Noted> chosen = new LinkedHashMap<>();
 
     /** The highest term, promise and accepted ballots of one node, below which it must never go. */

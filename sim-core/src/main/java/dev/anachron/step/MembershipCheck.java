@@ -9,7 +9,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that the quorums before and after a leader's change of members overlap, also with those of unfinished changes. */
+/**
+ * Checks that the quorums before and after a leader's change of members overlap, also with those of
+ * unfinished changes.
+ */
 final class MembershipCheck {
     private final ConsensusGroup group;
 

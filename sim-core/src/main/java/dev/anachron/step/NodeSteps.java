@@ -18,8 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine reports each step of one node here: its input, facts and messages. When the handler ends, this class passes the facts to all
- * checks. It also keeps the node's log, role and voters, which several checks need.
+ * The engine reports each step of one node here: its input, facts and messages. When the handler
+ * ends, this class passes the facts to all checks. It also keeps the node's log, role and voters,
+ * which several checks need.
  */
 public final class NodeSteps {
     final NodeId id;
@@ -142,7 +143,9 @@ public final class NodeSteps {
         }
     }
 
-    /** The groups whose quorums the handler that has just ended needed; none if that is not known. */
+    /**
+     * The groups whose quorums the handler that has just ended needed; none if that is not known.
+     */
     List<List<NodeId>> voters() {
         if (reportedVoters.isEmpty()) {
             return group.reconfigured ? List.of() : List.of(group.ids);
@@ -150,7 +153,10 @@ public final class NodeSteps {
         return votersChanged ? List.of() : reportedVoters;
     }
 
-    /** Whether the node's log or its snapshot has an entry. Until it has recovered, what it had at its crash counts. */
+    /**
+     * Whether the node's log or its snapshot has an entry. Until it has recovered, what it had at
+     * its crash counts.
+     */
     boolean stores(Version entry) {
         return has(log.log(), log.base().position(), entry)
                 || (!recovered && has(log.disk(), baseOnDisk, entry));

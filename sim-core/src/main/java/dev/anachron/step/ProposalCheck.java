@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that acceptors accept only safe values, and that a chosen value was accepted by a quorum ("Paxos Made Simple", sections 2.2 and 2.3). */
+/**
+ * Checks that acceptors accept only safe values, and that a chosen value was accepted by a quorum
+ * ("Paxos Made Simple", sections 2.2 and 2.3).
+ */
 final class ProposalCheck implements StepCheck {
     private final ConsensusGroup group;
     private final Map<Long, List<Ballot>> instances = new LinkedHashMap<>();
@@ -55,7 +58,10 @@ final class ProposalCheck implements StepCheck {
         }
     }
 
-    /** Checks that a restarted node does not use a ballot again. It may have forgotten what it proposed in that ballot. */
+    /**
+     * Checks that a restarted node does not use a ballot again. It may have forgotten what it
+     * proposed in that ballot.
+     */
     private void checkFreshBallot(Noted noted, long ballot, NodeSteps node) {
         Noted first = ballotStarts.putIfAbsent(ballot, noted);
         if (first != null

@@ -12,11 +12,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a leader which answers a strong read knows all earlier commits, and has heard a quorum since the request (Raft dissertation, section 6.4). */
+/**
+ * Checks that a leader which answers a strong read knows all earlier commits, and has heard a
+ * quorum since the request (Raft dissertation, section 6.4).
+ */
 final class ReadCheck implements StepCheck {
     private final ConsensusGroup group;
 
-    /** By receiver and sender, the latest message received, as its number in the order of sending. */
+    /**
+     * By receiver and sender, the latest message received, as its number in the order of sending.
+     */
     private final long[][] heard;
 
     /** By client, its latest read. */
@@ -27,7 +32,10 @@ final class ReadCheck implements StepCheck {
     /** The commit of the highest index. */
     private @Nullable Noted commit;
 
-    /** The first message of a read, the latest commit at its arrival, and whether all its attempts were strong. */
+    /**
+     * The first message of a read, the latest commit at its arrival, and whether all its attempts
+     * were strong.
+     */
     private record Asked(long serial, long number, @Nullable Noted commit, boolean strong) {}
 
     ReadCheck(ConsensusGroup group) {

@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that replicas at one log position have the same state, and that no request is executed twice. If nodes do not show their states,
- * it compares whether each change took effect.
+ * Checks that replicas at one log position have the same state, and that no request is executed
+ * twice. If nodes do not show their states, it compares whether each change took effect.
  */
 final class StateCheck implements StepCheck {
     private final ConsensusGroup group;

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a protocol's {@link StepRules} while a run goes on. The engine reports each node's steps to its {@link NodeSteps}, and reads the result here. */
+/**
+ * Checks a protocol's {@link StepRules} while a run goes on. The engine reports each node's steps
+ * to its {@link NodeSteps}, and reads the result here.
+ */
 public final class StepMonitor {
     private final Map<NodeId, NodeSteps> nodes = new LinkedHashMap<>();
     private final List<ConsensusGroup> groups = new ArrayList<>();

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks elections: one vote per node and term, votes only for up-to-date logs, and no leader without the votes of a quorum. */
+/**
+ * Checks elections: one vote per node and term, votes only for up-to-date logs, and no leader
+ * without the votes of a quorum.
+ */
 final class VoteCheck implements StepCheck {
     private static final Comparator<Version> UP_TO_DATE =
             Comparator.comparingLong(Version::epoch).thenComparingLong(Version::position);

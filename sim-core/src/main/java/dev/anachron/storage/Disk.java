@@ -13,10 +13,11 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 
 /**
- * The simulated disk of a node: a list of records in the order of writing. It decides which records survive a crash or a power cut. A write
- * is first under way, then done (the node is told), and then safe: at once, or at the next flush of its {@link Buffer}. A crash loses
- * writes that are under way, and a buffer in the process; a power cut loses all that are not safe. Faults, known by their numbers, can also
- * tear, lose, roll back or rot records; each such effect is counted.
+ * The simulated disk of a node: a list of records in the order of writing. It decides which records
+ * survive a crash or a power cut. A write is first under way, then done (the node is told), and
+ * then safe: at once, or at the next flush of its {@link Buffer}. A crash loses writes that are
+ * under way, and a buffer in the process; a power cut loses all that are not safe. Faults, known by
+ * their numbers, can also tear, lose, roll back or rot records; each such effect is counted.
  *
  * @param <T> the type of records
  */
@@ -138,7 +139,10 @@ public final class Disk<T> {
 
     // Crashes and damage
 
-    /** The process crashes; returns the number of records that are lost because only the process had them. */
+    /**
+     * The process crashes; returns the number of records that are lost because only the process had
+     * them.
+     */
     public int crash(long nowNanos) {
         int lost =
                 removeAfter(buffer.inProcess() ? safeNanos(nowNanos) : handedOverNanos(nowNanos));

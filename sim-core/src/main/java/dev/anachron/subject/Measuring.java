@@ -16,10 +16,13 @@ import java.util.function.Predicate;
  * How a run is measured. It changes neither the run nor the verdicts on its promises.
  *
  * @param window the time that counts for latency, load, staleness and availability
- * @param deadlineNanos a request that waits this long counts against availability; 0 for the default
+ * @param deadlineNanos a request that waits this long counts against availability; 0 for the
+ *     default
  * @param groups the clients of each group and region
- * @param about the measure or promise that the scenario's question is about; {@link Subject#NONE} if it names none
- * @param skipsElection whether the window begins after an ordinary first election, since the scenario gives no start
+ * @param about the measure or promise that the scenario's question is about; {@link Subject#NONE}
+ *     if it names none
+ * @param skipsElection whether the window begins after an ordinary first election, since the
+ *     scenario gives no start
  * @param omitted the measures and promises that the model of a system would get wrong, by their
  *     keys, each with the reason
  */
@@ -68,7 +71,10 @@ public record Measuring(
         return !window.equals(WHOLE_RUN.window);
     }
 
-    /** Tests for the client, group or region of this name, and its connections. The empty name means all. */
+    /**
+     * Tests for the client, group or region of this name, and its connections. The empty name means
+     * all.
+     */
     public Predicate<NodeId> clients(String name) {
         Set<NodeId> members =
                 new LinkedHashSet<>(groups.getOrDefault(name, List.of(new NodeId(name))));

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a question, an expectation, a finding or a harm is about: a promise or a measure. Code asks a
- * subject for its traits, and never looks into its key.
+ * What a question, an expectation, a finding or a harm is about: a promise or a measure. Code asks
+ * a subject for its traits, and never looks into its key.
  */
 public interface Subject {
     /** The subject of a scenario without {@code about}. */

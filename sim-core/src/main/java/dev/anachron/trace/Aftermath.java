@@ -15,13 +15,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the engine knows at the end of a run that no event of the trace shows. Checkers and reports read it beside the events.
+ * What the engine knows at the end of a run that no event of the trace shows. Checkers and reports
+ * read it beside the events.
  *
  * @param onDisks the data on the disks of nodes that were down at the end: for each of these nodes
  *     a restart, and the facts that it would note if it started then
  * @param liars the nodes that were traitors at some time, whose data does not count
  * @param finalState what the nodes of all shards hold together; null if their protocol does not say
- * @param notesEveryCopy whether the facts and the final state are known to show every copy of a write
+ * @param notesEveryCopy whether the facts and the final state are known to show every copy of a
+ *     write
  * @param underWay by their ids, the disturbed messages that no receiver has taken up
  * @param exceptions the exceptions that crashed nodes, in the order of time
  * @param localMessages the number of messages of nodes that did not use the network
@@ -87,12 +89,16 @@ public record Aftermath(
     /** The part that concerns these nodes. */
     Aftermath of(Predicate<NodeId> concerned) {
         return new Aftermath(
-                onDisks.stream().filter(event -> concerned.test(new NodeId(event.place()))).toList(),
+                onDisks.stream()
+                        .filter(event -> concerned.test(new NodeId(event.place())))
+                        .toList(),
                 liars.stream().filter(concerned).collect(Collectors.toCollection(TreeSet::new)),
                 finalState,
                 notesEveryCopy,
                 underWay,
-                exceptions.stream().filter(exception -> concerned.test(exception.node())).toList(),
+                exceptions.stream()
+                        .filter(exception -> concerned.test(exception.node()))
+                        .toList(),
                 localMessages,
                 endNanos,
                 storm,
@@ -106,10 +112,15 @@ public record Aftermath(
                 cutLinks);
     }
 
-    /** A copy whose facts have the form in which these events are stored, so that they can be compared. */
+    /**
+     * A copy whose facts have the form in which these events are stored, so that they can be
+     * compared.
+     */
     Aftermath asKeptIn(Events events) {
         return new Aftermath(
-                onDisks.stream().map(event -> event instanceof Noted noted ? events.asKept(noted) : event).toList(),
+                onDisks.stream()
+                        .map(event -> event instanceof Noted noted ? events.asKept(noted) : event)
+                        .toList(),
                 liars,
                 finalState,
                 notesEveryCopy,

@@ -3,7 +3,10 @@ package dev.anachron.trace;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** For each operation of a run, the time that the network and the disks normally need for its answer. */
+/**
+ * For each operation of a run, the time that the network and the disks normally need for its
+ * answer.
+ */
 public final class Allowances {
     /** Nothing is known about the way of the answers, as in a recorded history. */
     public static final Allowances NONE = new Allowances(new long[0]);

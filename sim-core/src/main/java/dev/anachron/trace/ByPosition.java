@@ -42,7 +42,10 @@ public final class ByPosition<T> {
         return existing;
     }
 
-    /** A view of the items from one position up to another, without the latter. There must be no gap. */
+    /**
+     * A view of the items from one position up to another, without the latter. There must be no
+     * gap.
+     */
     List<T> between(long from, long to) {
         return new AbstractList<>() {
             @Override

@@ -16,7 +16,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Looks up chosen fields of the nodes' states (their "cards"), such as the term, at any moment. A removed field stays, without a value. */
+/**
+ * Looks up chosen fields of the nodes' states (their "cards"), such as the term, at any moment. A
+ * removed field stays, without a value.
+ */
 public final class Cards {
     private final Map<NodeId, NavigableMap<Long, List<Change>>> cards = new TreeMap<>();
 

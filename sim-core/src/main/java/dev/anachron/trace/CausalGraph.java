@@ -14,9 +14,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the causes of events in a trace: the input (message or timer) that was handled, the send behind it, the input behind that. */
+/**
+ * Finds the causes of events in a trace: the input (message or timer) that was handled, the send
+ * behind it, the input behind that.
+ */
 public final class CausalGraph {
-    /** A trace may be too long for memory, so causes that lie further back than this many inputs or messages are not found. */
+    /**
+     * A trace may be too long for memory, so causes that lie further back than this many inputs or
+     * messages are not found.
+     */
     static final int REMEMBERED = 100_000;
 
     private static final int DEPTH = 8;

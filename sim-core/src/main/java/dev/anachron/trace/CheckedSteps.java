@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tests for each rule that was checked, the number of steps that could have broken it
  * @param broken in the order of time
- * @param contradiction facts that contradicted each other before a rule seemed broken, which ended the checks; null for none
+ * @param contradiction facts that contradicted each other before a rule seemed broken, which ended
+ *     the checks; null for none
  */
 public record CheckedSteps(
         Map<StepRule, Long> tests,

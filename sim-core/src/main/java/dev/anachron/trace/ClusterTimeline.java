@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers from a trace what each node was at a moment: its role, whether it was stopped (down or paused), its log and its versions. Roles,
- * stops and faults are few, and are kept as spans. Logs and versions change with every write, so they are {@linkplain #replay replayed}.
+ * Answers from a trace what each node was at a moment: its role, whether it was stopped (down or
+ * paused), its log and its versions. Roles, stops and faults are few, and are kept as spans. Logs
+ * and versions change with every write, so they are {@linkplain #replay replayed}.
  */
 public final class ClusterTimeline {
     private final Trace trace;
@@ -48,7 +49,10 @@ public final class ClusterTimeline {
         /** A node has noted a fact. While it starts, its state is not complete yet. */
         void noted(Noted noted, ReplicaState state, boolean starting);
 
-        /** The position at which it also gets the facts that the trace {@linkplain Noted#omitted omits}; 0 for none. */
+        /**
+         * The position at which it also gets the facts that the trace
+         * {@linkplain Noted#omitted omits}; 0 for none.
+         */
         default long position() {
             return 0;
         }
@@ -130,7 +134,9 @@ public final class ClusterTimeline {
         }
     }
 
-    /** The roles of all nodes, in the order in which they were taken; within an instant, by node. */
+    /**
+     * The roles of all nodes, in the order in which they were taken; within an instant, by node.
+     */
     public List<RoleSpan> roles() {
         return rolesInOrder;
     }
@@ -189,12 +195,16 @@ public final class ClusterTimeline {
         return at(roles.getOrDefault(node, List.of()), atNanos);
     }
 
-    /** The times in which nodes or clients were down or paused, in the order in which they began. */
+    /**
+     * The times in which nodes or clients were down or paused, in the order in which they began.
+     */
     public List<Span<ProcessChanged>> stops() {
         return inOrder(stops.values());
     }
 
-    /** The time in which a node was down or paused after all events of an instant; null if it ran. */
+    /**
+     * The time in which a node was down or paused after all events of an instant; null if it ran.
+     */
     public @Nullable Span<ProcessChanged> stop(NodeId node, long atNanos) {
         return at(stops.getOrDefault(node, List.of()), atNanos);
     }
@@ -240,7 +250,9 @@ public final class ClusterTimeline {
         return Collections.unmodifiableList(times);
     }
 
-    /** The strikes of faults, in the order in which they began. One that is over at once has no end. */
+    /**
+     * The strikes of faults, in the order in which they began. One that is over at once has no end.
+     */
     public List<Span<FaultChanged>> faults() {
         return inOrder(faults.values());
     }
@@ -263,8 +275,8 @@ public final class ClusterTimeline {
     }
 
     /**
-     * Goes through the facts up to a moment. Beyond the end of the run, nodes that are down start once more, to show what
-     * their disks have.
+     * Goes through the facts up to a moment. Beyond the end of the run, nodes that are down start
+     * once more, to show what their disks have.
      *
      * @return the states at that moment
      */
@@ -299,7 +311,10 @@ public final class ClusterTimeline {
         return states;
     }
 
-    /** A node notes the log that the scenario gave it only when it first starts, which may be after the run. */
+    /**
+     * A node notes the log that the scenario gave it only when it first starts, which may be after
+     * the run.
+     */
     private Stream<Fact> givenLog(NodeId node) {
         return Stream.concat(trace.of(Insight.class), trace.aftermath().onDisks().stream())
                 .flatMap(event -> event instanceof ProcessChanged changed
@@ -317,7 +332,10 @@ public final class ClusterTimeline {
         private final Map<Version, String> keys = new LinkedHashMap<>();
         private final OmittedFacts omitted = new OmittedFacts();
 
-        /** Restarts after which the node has noted nothing yet. If it crashes again, its disk is as it was. */
+        /**
+         * Restarts after which the node has noted nothing yet. If it crashes again, its disk is as
+         * it was.
+         */
         private final SortedMap<NodeId, ProcessChanged> silent = new TreeMap<>();
 
         /** Restarts after which the node has noted only what its start noted. */
@@ -356,7 +374,10 @@ public final class ClusterTimeline {
             }
         }
 
-        /** Looks ahead for what the disks of nodes had that have started; returns whether any is still unknown. */
+        /**
+         * Looks ahead for what the disks of nodes had that have started; returns whether any is
+         * still unknown.
+         */
         boolean seeStart(Insight event) {
             NodeId node = new NodeId(event.place());
             if (silent.containsKey(node) || starting.containsKey(node)) {

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells where the time of an operation went (network, queue, disk and so on), by walking back from its end along the causes in the trace.
- * The parts add up exactly, for any protocol.
+ * Tells where the time of an operation went (network, queue, disk and so on), by walking back from
+ * its end along the causes in the trace. The parts add up exactly, for any protocol.
  */
 public final class CriticalPaths {
     /** The flushes remembered per node; older ones count as work or as an ordinary queue. */
@@ -80,7 +80,10 @@ public final class CriticalPaths {
         this.timeline = timeline;
     }
 
-    /** Reads a trace once, and passes on the parts of each of these operations, which are given by number and invocation. */
+    /**
+     * Reads a trace once, and passes on the parts of each of these operations, which are given by
+     * number and invocation.
+     */
     public static void of(
             Trace trace,
             ClusterTimeline timeline,
@@ -149,7 +152,9 @@ public final class CriticalPaths {
             link = walk.through(link);
         }
         walk.back(sinceNanos, Kind.OTHER, List.of(), "");
-        return walk.parts.values().stream().sorted(Comparator.comparingLong(part -> -part.nanos)).toList();
+        return walk.parts.values().stream()
+                .sorted(Comparator.comparingLong(part -> -part.nanos))
+                .toList();
     }
 
     /** All the time for which a node has waited for its disk up to a moment. */
@@ -171,7 +176,10 @@ public final class CriticalPaths {
         return next != null && next.getKey() - next.getValue().nanos < atNanos;
     }
 
-    /** Moves {@code nowNanos} back from an event to {@code sinceNanos}, and adds each stretch of time to its part. */
+    /**
+     * Moves {@code nowNanos} back from an event to {@code sinceNanos}, and adds each stretch of
+     * time to its part.
+     */
     private final class Walk {
         private final Map<List<Object>, Part> parts = new LinkedHashMap<>();
         private final long sinceNanos;

@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** The {@link Insight}s of a run (facts of nodes, and changes of processes, clocks and faults), divided by shard in one pass. */
+/**
+ * The {@link Insight}s of a run (facts of nodes, and changes of processes, clocks and faults),
+ * divided by shard in one pass.
+ */
 final class DividedInsights {
     private final Shards shards;
     private final Map<String, Series.Builder<Insight>> byShard = new LinkedHashMap<>();

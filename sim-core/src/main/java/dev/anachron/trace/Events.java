@@ -27,7 +27,9 @@ public interface Events extends Iterable<TraceEvent> {
         return false;
     }
 
-    /** The insights, in order: the facts of nodes, and the changes of processes, clocks and faults. */
+    /**
+     * The insights, in order: the facts of nodes, and the changes of processes, clocks and faults.
+     */
     default Iterable<Insight> insights() {
         return () -> of(Insight.class).iterator();
     }
@@ -57,7 +59,10 @@ public interface Events extends Iterable<TraceEvent> {
         return noted(kind).iterator().hasNext();
     }
 
-    /** A fact from elsewhere in the form that it would have here, since an original does not equal its copy in a file. */
+    /**
+     * A fact from elsewhere in the form that it would have here, since an original does not equal
+     * its copy in a file.
+     */
     default Noted asKept(Noted noted) {
         return noted;
     }

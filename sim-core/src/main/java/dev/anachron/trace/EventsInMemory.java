@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run's events in memory, indexed by kind. Every checker reads the insights (facts of nodes, and changes of processes, clocks and
- * faults), which are a fifth of the events, and most checkers only a few kinds of facts. These are collected separately as they arrive.
- * Finding them later takes more time, because they are no longer in the processor's caches.
+ * A run's events in memory, indexed by kind. Every checker reads the insights (facts of nodes, and
+ * changes of processes, clocks and faults), which are a fifth of the events, and most checkers only
+ * a few kinds of facts. These are collected separately as they arrive. Finding them later takes
+ * more time, because they are no longer in the processor's caches.
  */
 final class EventsInMemory implements Events {
     /** All events in order. As long as there are only insights, these are in no other list. */

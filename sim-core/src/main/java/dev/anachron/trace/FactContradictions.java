@@ -14,8 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first fact of each node that contradicts its earlier ones. For example, a node applies an entry that it never appended. That is
- * a mistake in how the protocol notes facts, and from then on the node's log is unknown.
+ * Finds the first fact of each node that contradicts its earlier ones. For example, a node applies
+ * an entry that it never appended. That is a mistake in how the protocol notes facts, and from then
+ * on the node's log is unknown.
  */
 public final class FactContradictions {
 
@@ -31,7 +32,10 @@ public final class FactContradictions {
 
     private final Map<NodeId, BrokenRule> found = new LinkedHashMap<>();
 
-    /** By node, a recovery that is checked only at its next fact, since a snapshot may still follow and account for the start of the log. */
+    /**
+     * By node, a recovery that is checked only at its next fact, since a snapshot may still follow
+     * and account for the start of the log.
+     */
     private final Map<NodeId, Noted> recovering = new LinkedHashMap<>();
 
     /** The nodes that have ever noted what they recovered. */
@@ -40,7 +44,10 @@ public final class FactContradictions {
     /** The epoch in which each node starts with an empty disk. */
     private final Map<NodeId, Long> firstEpochs = new LinkedHashMap<>();
 
-    /** Whether any node has appended an entry. Protocols without a log apply entries, too, and are not checked. */
+    /**
+     * Whether any node has appended an entry. Protocols without a log apply entries, too, and are
+     * not checked.
+     */
     private boolean hasLogs;
 
     /** Takes a fact, with the state of its node before it. */

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a run that kept only its insights (facts of nodes, and changes of processes, clocks and faults), a fifth of all events.
- * Most checkers read no others. When one does, this class repeats the run to get all events.
+ * The events of a run that kept only its insights (facts of nodes, and changes of processes, clocks
+ * and faults), a fifth of all events. Most checkers read no others. When one does, this class
+ * repeats the run to get all events.
  */
 public final class InsightEvents implements Events {
     private final Events insights;

@@ -4,7 +4,9 @@ import java.util.AbstractCollection;
 import java.util.Iterator;
 import java.util.Spliterator;
 
-/** Wraps an {@link Iterable} as a collection, so that it has streams. Its size is found by counting. */
+/**
+ * Wraps an {@link Iterable} as a collection, so that it has streams. Its size is found by counting.
+ */
 final class IterableCollection<T> extends AbstractCollection<T> {
     private final Iterable<T> all;
 

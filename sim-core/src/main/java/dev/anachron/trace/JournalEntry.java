@@ -34,7 +34,9 @@ public record JournalEntry(
 
     /** The statement's read of an object. */
     public Optional<Action> read(String key) {
-        return actions().stream().filter(action -> !action.kind().writes() && action.key().equals(key)).findFirst();
+        return actions().stream()
+                .filter(action -> !action.kind().writes() && action.key().equals(key))
+                .findFirst();
     }
 
     /** A statement writes at most one object. */

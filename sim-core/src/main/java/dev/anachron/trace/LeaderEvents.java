@@ -16,8 +16,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks the few events that tell when a new leader was heard after a crash: roles, crashes, a leader's first message, and the
- * deliveries of its type until all nodes have had one. So a run need not keep all its messages for that.
+ * Picks the few events that tell when a new leader was heard after a crash: roles, crashes, a
+ * leader's first message, and the deliveries of its type until all nodes have had one. So a run
+ * need not keep all its messages for that.
  */
 public final class LeaderEvents {
 

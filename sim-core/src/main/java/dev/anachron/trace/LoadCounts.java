@@ -17,7 +17,8 @@ import java.util.function.Predicate;
  * What the engine counted about the load of a run, beside its events. None of it is in the hash.
  *
  * @param preferredLeaders one for each shard that has one
- * @param loaded the part of the measuring window from the start of the first workload to the end of the last
+ * @param loaded the part of the measuring window from the start of the first workload to the end of
+ *     the last
  * @param skipped the requests that were due while their client was busy, in the order of time
  * @param nodes the work of each node while workloads ran
  * @param messages the number of messages sent in the measuring window
@@ -61,7 +62,8 @@ public record LoadCounts(
     public static final int SLICES = 8;
 
     /**
-     * @param workload the time in which this client sends at its own pace; without length if it has no such workload
+     * @param workload the time in which this client sends at its own pace; without length if it has
+     *     no such workload
      * @param blind whether that workload draws its requests regardless of the answers
      */
     public record Client(long timeoutNanos, Interval workload, boolean blind) {
@@ -84,7 +86,10 @@ public record LoadCounts(
         return whileWorking(clients, counted).within(loaded);
     }
 
-    /** The times of these clients' workloads. Clients that only follow a script may send at any time. */
+    /**
+     * The times of these clients' workloads. Clients that only follow a script may send at any
+     * time.
+     */
     public static Periods whileWorking(Map<NodeId, Client> clients, Predicate<NodeId> counted) {
         List<Interval> workloads = clients.entrySet().stream()
                 .filter(client -> counted.test(client.getKey()))
@@ -95,7 +100,9 @@ public record LoadCounts(
                 workloads.isEmpty() ? List.of(new Interval(0, SimTime.NEVER)) : workloads);
     }
 
-    /** Whether exactly these nodes keep the key of a request. An empty list stands for any nodes. */
+    /**
+     * Whether exactly these nodes keep the key of a request. An empty list stands for any nodes.
+     */
     public boolean isKeptBy(List<NodeId> nodes, String key) {
         return nodes.isEmpty() || nodes.equals(replicas.get(key));
     }

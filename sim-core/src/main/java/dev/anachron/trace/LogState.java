@@ -5,7 +5,10 @@ import dev.anachron.spi.Fact;
 
 import org.jspecify.annotations.Nullable;
 
-/** Rebuilds the role, log, commit index and applied state of one node from the facts that it has noted so far, also across crashes. */
+/**
+ * Rebuilds the role, log, commit index and applied state of one node from the facts that it has
+ * noted so far, also across crashes.
+ */
 public class LogState {
     private final boolean logsAccepted;
 
@@ -22,16 +25,22 @@ public class LogState {
     /** Whether the node has a log. After a restart, such a node applies its entries again. */
     private boolean hasLog;
 
-    /** The last index in the state that a node without a log found on its disk; 0 if there is none. */
+    /**
+     * The last index in the state that a node without a log found on its disk; 0 if there is none.
+     */
     private long resumed;
 
-    /** The entries that installed snapshots have replaced. They return at a restart if those were not saved. */
+    /**
+     * The entries that installed snapshots have replaced. They return at a restart if those were
+     * not saved.
+     */
     private transient ByPosition<Fact.Append> replaced = new ByPosition<>();
 
     /**
      * A node that has noted nothing.
      *
-     * @param logsAccepted whether accepted values count as entries, although they may leave gaps and replace each other
+     * @param logsAccepted whether accepted values count as entries, although they may leave gaps
+     *     and replace each other
      */
     public LogState(boolean logsAccepted) {
         this.logsAccepted = logsAccepted;
@@ -90,7 +99,8 @@ public class LogState {
     /**
      * Forgets everything, until the node notes what its disk had.
      *
-     * @param recovered false for a second crash before it recovered, which leaves the disk as it was
+     * @param recovered false for a second crash before it recovered, which leaves the disk as it
+     *     was
      */
     public void loseMemory(boolean recovered) {
         role = null;

@@ -10,11 +10,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The present role and appended log of each node, while the events of a run pass. {@link ClusterTimeline} looks back. */
+/**
+ * The present role and appended log of each node, while the events of a run pass.
+ * {@link ClusterTimeline} looks back.
+ */
 public final class LogStates {
     private final Map<NodeId, LogState> byNode;
 
-    /** A node usually notes several facts in a row. This cache is no part of the state that a search compares. */
+    /**
+     * A node usually notes several facts in a row. This cache is no part of the state that a search
+     * compares.
+     */
     private transient @Nullable NodeId lastNode;
 
     private transient LogState last = new LogState(false);
@@ -22,7 +28,8 @@ public final class LogStates {
     /**
      * No node has noted anything.
      *
-     * @param comparable whether equal states must have equal fields, whichever node came first; that is slower
+     * @param comparable whether equal states must have equal fields, whichever node came first;
+     *     that is slower
      */
     public LogStates(boolean comparable) {
         this.byNode = comparable ? new TreeMap<>() : new LinkedHashMap<>();

@@ -64,7 +64,10 @@ public record NodeException(
                         + message.substring(message.length() - LONGEST_MESSAGE);
     }
 
-    /** Where the stack overflows depends on the machine, so such an error has the first line of the recursion by name. */
+    /**
+     * Where the stack overflows depends on the machine, so such an error has the first line of the
+     * recursion by name.
+     */
     private static String line(Throwable thrown) {
         Stream<String> lines = Stream.of(thrown.getStackTrace())
                 .filter(frame -> CALLED.stream().noneMatch(frame.getClassName()::startsWith))

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Restores the facts that a trace {@linkplain Noted#omitted omits} when a node goes through its log again. That happens after a restart,
- * when the node applies the same entries once more. Only a reader that follows a node's state needs them.
+ * Restores the facts that a trace {@linkplain Noted#omitted omits} when a node goes through its log
+ * again. That happens after a restart, when the node applies the same entries once more. Only a
+ * reader that follows a node's state needs them.
  */
 public final class OmittedFacts {
     /** A greater jump is no position in a log, and would only fill the memory. */
@@ -31,7 +32,10 @@ public final class OmittedFacts {
         return position > 0 && position <= highest + GAP_AT_MOST;
     }
 
-    /** Takes the next fact of the trace, and returns those that were omitted before it. The list is valid until the next call. */
+    /**
+     * Takes the next fact of the trace, and returns those that were omitted before it. The list is
+     * valid until the next call.
+     */
     public List<Fact> before(Noted noted) {
         long position = position(noted.fact());
         if (position <= 0) {

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Computes from a run when each node held a lease, and when its own clock showed that the lease had expired. */
+/**
+ * Computes from a run when each node held a lease, and when its own clock showed that the lease had
+ * expired.
+ */
 public final class OwnLeases {
     private OwnLeases() {}
 
@@ -18,7 +21,10 @@ public final class OwnLeases {
         EXPIRED
     }
 
-    /** For each node that had a lease, its standing from each moment on. Empty if the nodes' states were not recorded in this time. */
+    /**
+     * For each node that had a lease, its standing from each moment on. Empty if the nodes' states
+     * were not recorded in this time.
+     */
     public static Map<NodeId, NavigableMap<Long, Standing>> of(
             States states, Trace trace, Interval time) {
         Map<NodeId, NavigableMap<Long, Standing>> all = new TreeMap<>();

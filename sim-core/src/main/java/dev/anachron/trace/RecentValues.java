@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A ring buffer of the latest values, looked up by their ascending numbers. It has no entry objects, since every event of a trace passes through. */
+/**
+ * A ring buffer of the latest values, looked up by their ascending numbers. It has no entry
+ * objects, since every event of a trace passes through.
+ */
 final class RecentValues<V> {
     private final int capacity;
     private final List<V> values = new ArrayList<>();

@@ -9,7 +9,10 @@ import dev.anachron.trace.TraceEvent.Delivered;
 
 import java.util.Optional;
 
-/** Finds the replies with which nodes turned a client down. A client that got one did not get "no answer". */
+/**
+ * Finds the replies with which nodes turned a client down. A client that got one did not get "no
+ * answer".
+ */
 public final class Refusals {
     private Refusals() {}
 

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The log and the versions of one node at one point of a {@link ClusterTimeline#replay}. A node that is down has what it
- * had when it stopped; what its disk has lost shows when it starts again.
+ * The log and the versions of one node at one point of a {@link ClusterTimeline#replay}. A node
+ * that is down has what it had when it stopped; what its disk has lost shows when it starts again.
  */
 public final class ReplicaState extends LogState {
     private final NodeId node;
@@ -74,7 +74,10 @@ public final class ReplicaState extends LogState {
         return hints.containsKey(version);
     }
 
-    /** A count that grows whenever it may have lost a version of an object. While it stays, versions are only added. */
+    /**
+     * A count that grows whenever it may have lost a version of an object. While it stays, versions
+     * are only added.
+     */
     public int removals(String key) {
         return restarts + removals.getOrDefault(key, 0);
     }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param changes the changes of roles and fields
  * @param leases the leases that began, were extended, or ended early
  * @param timeouts the changes of each node's longest running timer
- * @param gaps the times in which the nodes were not watched, so that their changes are missing or late
+ * @param gaps the times in which the nodes were not watched, so that their changes are missing or
+ *     late
  */
 public record States(
         List<Change> changes,
@@ -34,7 +35,10 @@ public record States(
     /** The name of the field with a node's role. */
     public static final String ROLE = "role";
 
-    /** The name of the field with the name of a node's {@link RoleKind}, unless that is {@code OTHER}. */
+    /**
+     * The name of the field with the name of a node's {@link RoleKind}, unless that is
+     * {@code OTHER}.
+     */
     public static final String ROLE_KIND = "role kind";
 
     /** The name of a field that nodes have while they believe that they lead. */
@@ -70,7 +74,8 @@ public record States(
     public record Leased(long atNanos, NodeId node, String name, NodeState.@Nullable Lease lease) {}
 
     /**
-     * A node's longest running timer from a moment on. Shorter ones mostly repeat something while it runs.
+     * A node's longest running timer from a moment on. Shorter ones mostly repeat something while
+     * it runs.
      *
      * @param timer null if none runs
      * @param setNanos when it was set, by the node's monotonic clock

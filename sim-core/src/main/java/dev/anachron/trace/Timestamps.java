@@ -21,7 +21,10 @@ public final class Timestamps {
 
     private Timestamps() {}
 
-    /** How reports should print versions: as times if any write's number is within a tenth of its client's or node's wall clock, else as numbers. */
+    /**
+     * How reports should print versions: as times if any write's number is within a tenth of its
+     * client's or node's wall clock, else as numbers.
+     */
     public static VersionNotation notation(Trace trace) {
         List<NodeId> readers = trace.aftermath().wallClockReaders();
         if (readers.isEmpty()) {

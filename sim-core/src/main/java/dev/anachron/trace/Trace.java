@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * @param shards the division of the cluster
  * @param visibility the times that a continuation of the run measured; empty if there was none
  * @param aftermath the data on disks at the end, and the traitors
- * @param reasons why nodes refused or waited, in the order of time; empty unless all events were kept
+ * @param reasons why nodes refused or waited, in the order of time; empty unless all events were
+ *     kept
  * @param log the lines that nodes logged, likewise
  * @param journal the first steps of transactions, likewise
  */
@@ -93,8 +94,12 @@ public record Trace(
                 alone,
                 visibility,
                 shardAftermath,
-                reasons.stream().filter(reason -> !shards.isElsewhere(reason.node(), shard)).toList(),
-                log.stream().filter(line -> !shards.isElsewhere(line.node(), shard)).toList(),
+                reasons.stream()
+                        .filter(reason -> !shards.isElsewhere(reason.node(), shard))
+                        .toList(),
+                log.stream()
+                        .filter(line -> !shards.isElsewhere(line.node(), shard))
+                        .toList(),
                 journal);
     }
 

@@ -18,9 +18,15 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One event of a run's trace, such as a message sent, a timer fired or a crash. The set of kinds is closed, so that readers know all of them. */
+/**
+ * One event of a run's trace, such as a message sent, a timer fired or a crash. The set of kinds is
+ * closed, so that readers know all of them.
+ */
 public sealed interface TraceEvent {
-    /** In place of the number of an input, for the start of a process and for events outside of handlers. */
+    /**
+     * In place of the number of an input, for the start of a process and for events outside of
+     * handlers.
+     */
     int NO_INPUT = 0;
 
     /** In place of the number of a fault. */
@@ -30,8 +36,9 @@ public sealed interface TraceEvent {
     long atNanos();
 
     /**
-     * The number of the {@link Input} whose handler made this event, or set this timer. The cause of a delivery or a loss
-     * is the {@link Sent} with the same id. Causes are part of neither texts nor hashes.
+     * The number of the {@link Input} whose handler made this event, or set this timer. The cause
+     * of a delivery or a loss is the {@link Sent} with the same id. Causes are part of neither
+     * texts nor hashes.
      */
     default int cause() {
         return NO_INPUT;
@@ -39,7 +46,10 @@ public sealed interface TraceEvent {
 
     /** An event with which a handler begins. */
     sealed interface Input extends TraceEvent {
-        /** Counts the inputs of a run. It wraps around in a very long run, so it only tells recent ones apart. */
+        /**
+         * Counts the inputs of a run. It wraps around in a very long run, so it only tells recent
+         * ones apart.
+         */
         int number();
 
         /** The node or client that handles it. */
@@ -281,8 +291,9 @@ public sealed interface TraceEvent {
     /**
      * A node recorded a fact about itself.
      *
-     * @param omitted for an {@link Fact.Apply} or a {@link Fact.Chosen}: how many facts of that kind the trace leaves out
-     *     before it. They are for the preceding positions, and equal to the node's last ones there; see {@link OmittedFacts}
+     * @param omitted for an {@link Fact.Apply} or a {@link Fact.Chosen}: how many facts of that
+     *     kind the trace leaves out before it. They are for the preceding positions, and equal to
+     *     the node's last ones there; see {@link OmittedFacts}
      */
     record Noted(long atNanos, NodeId node, Fact fact, int cause, int omitted) implements Insight {
         /** Follows the number of omitted facts in the text. */
@@ -402,7 +413,9 @@ public sealed interface TraceEvent {
         public List<Noted> notes() {
             return found == null
                     ? List.of()
-                    : found.stream().map(stored -> new Noted(atNanos, node, stored)).toList();
+                    : found.stream()
+                            .map(stored -> new Noted(atNanos, node, stored))
+                            .toList();
         }
 
         @Override

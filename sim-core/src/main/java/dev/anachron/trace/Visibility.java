@@ -8,9 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Computes, from measured trials, how long after a write reads return it: t-visibility (Bailis and others, "Probabilistically bounded
- * staleness for practical partial quorums", 2012, section 4). For each pair of a write and a read, it has the time after the
- * acknowledgement of the write from which on the read would have returned it.
+ * Computes, from measured trials, how long after a write reads return it: t-visibility (Bailis and
+ * others, "Probabilistically bounded staleness for practical partial quorums", 2012, section 4).
+ * For each pair of a write and a read, it has the time after the acknowledgement of the write from
+ * which on the read would have returned it.
  */
 public final class Visibility {
     /** For a run without measurements. */

@@ -13,13 +13,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts for each node the requests of clients that it has not handled yet, and finds the longest such queue. Requests on their way count,
- * too: the trace does not say when a message arrives that is never handled.
+ * Counts for each node the requests of clients that it has not handled yet, and finds the longest
+ * such queue. Requests on their way count, too: the trace does not say when a message arrives that
+ * is never handled.
  */
 public final class WaitingRequests {
     private final Reader reader;
     private final Map<NodeId, Queue> queues = new LinkedHashMap<>();
-    /** The message ids of requests, ascending, and at the same index each one's queue; null once the request has left it. */
+    /**
+     * The message ids of requests, ascending, and at the same index each one's queue; null once the
+     * request has left it.
+     */
     private long[] ids = new long[16];
 
     private @Nullable Queue[] waitsIn = new Queue[16];

@@ -22,10 +22,12 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long the messages of some clients' writes and reads take, and computes from that the {@link Visibility} of writes. A trial
- * is one write and the read after it. The times are the four parts of WARS (Bailis and others, "Probabilistically bounded staleness for
- * practical partial quorums", 2012, section 4.1), for every replica: a write's way there (W) and back (A), and a read's way there (R) and
- * back (S). It works with any protocol: a message that a node sends while it handles another one counts as caused by it.
+ * Measures how long the messages of some clients' writes and reads take, and computes from that the
+ * {@link Visibility} of writes. A trial is one write and the read after it. The times are the four
+ * parts of WARS (Bailis and others, "Probabilistically bounded staleness for practical partial
+ * quorums", 2012, section 4.1), for every replica: a write's way there (W) and back (A), and a
+ * read's way there (R) and back (S). It works with any protocol: a message that a node sends while
+ * it handles another one counts as caused by it.
  */
 public final class WarsLatencies implements TraceSink {
     /**
@@ -102,13 +104,19 @@ public final class WarsLatencies implements TraceSink {
         final NodeId replica;
         final long arrivedNanos;
 
-        /** When the replica took it up, when it answered, and when the answer reached the coordinator. */
+        /**
+         * When the replica took it up, when it answered, and when the answer reached the
+         * coordinator.
+         */
         final long atNanos;
 
         long answeredNanos = SimTime.NEVER;
         long backNanos = SimTime.NEVER;
 
-        /** How long a read waited here for the write of its own trial, which it would not do for another write. */
+        /**
+         * How long a read waited here for the write of its own trial, which it would not do for
+         * another write.
+         */
         long waitedNanos;
 
         /** The place of its answer among the inputs of the run. */
@@ -229,10 +237,12 @@ public final class WarsLatencies implements TraceSink {
      */
     public Visibility visibility(long stepNanos, long endNanos) {
         pairs.forEach(WarsLatencies::findWaits);
-        List<Trial> measured = pairs.stream().map(pair -> new Trial(
+        List<Trial> measured = pairs.stream()
+                .map(pair -> new Trial(
                         pair.read().startNanos - pair.write().doneNanos,
                         freshFrom(pair.write(), pair.read()),
-                        pair.fresh())).toList();
+                        pair.fresh()))
+                .toList();
         int readsPerWrite = Math.min(READS_FOR_A_WRITE, pairs.size());
         long[] freshFrom = new long[pairs.size() * readsPerWrite];
         for (int i = 0; i < freshFrom.length; i++) {
@@ -283,9 +293,11 @@ public final class WarsLatencies implements TraceSink {
     }
 
     /**
-     * The delay up to which a quorum without the write answers before this replica, which must first finish saving it.
+     * The delay up to which a quorum without the write answers before this replica, which must
+     * first finish saving it.
      *
-     * @param hasWriteFrom for each arrival of the read, the delay from which on it comes after the write
+     * @param hasWriteFrom for each arrival of the read, the delay from which on it comes after the
+     *     write
      */
     private static long outvotedUntil(
             Asked read, Arrival get, long savedNanos, long[] hasWriteFrom) {

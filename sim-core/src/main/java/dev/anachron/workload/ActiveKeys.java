@@ -5,7 +5,10 @@ import dev.anachron.spi.Setting;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A fixed number of keys, each of which gives way to a new one after some writes, so that lists stay short (as in Elle's generator). */
+/**
+ * A fixed number of keys, each of which gives way to a new one after some writes, so that lists
+ * stay short (as in Elle's generator).
+ */
 public final class ActiveKeys {
     /** The setting for the number of writes. */
     public static final Setting WRITES_PER_KEY = Setting.number(
@@ -20,7 +23,10 @@ public final class ActiveKeys {
         this.writesPerKey = writesPerKey;
     }
 
-    /** The number of the key now in use at a place from 0 to count - 1. With 3 keys, place 0 has key 0, then key 3, then key 6. */
+    /**
+     * The number of the key now in use at a place from 0 to count - 1. With 3 keys, place 0 has key
+     * 0, then key 3, then key 6.
+     */
     public long at(long place) {
         return writesPerKey == 0
                 ? place

@@ -8,27 +8,33 @@ import dev.anachron.base.Version;
 import dev.anachron.base.ZnodeRequest;
 
 /**
- * The workload of a client that has a session with a coordination service, and reacts to what it reads and is told.
- * ZooKeeper calls such a way to use its tree a recipe. Each method is called once something has happened; the recipe
- * acts through {@link RecipeContext}.
+ * The workload of a client that has a session with a coordination service, and reacts to what it
+ * reads and is told. ZooKeeper calls such a way to use its tree a recipe. Each method is called
+ * once something has happened; the recipe acts through {@link RecipeContext}.
  */
 public interface Recipe extends Workload {
     /** A new session has begun; it owns no node yet. */
     void joined(RecipeContext context);
 
     /**
-     * The session goes on at another server. Everything that was asked and not answered may or may not have happened.
-     * Watches are still set.
+     * The session goes on at another server. Everything that was asked and not answered may or may
+     * not have happened. Watches are still set.
      */
     void reconnected(RecipeContext context);
 
-    /** A read or change was answered; {@code changed} is the version of the last change of what it was about. */
+    /**
+     * A read or change was answered; {@code changed} is the version of the last change of what it
+     * was about.
+     */
     void answered(ZnodeRequest asked, Value answer, Version changed, RecipeContext context);
 
     /** A node that the client watches has changed. */
     void told(String path, RecipeContext context);
 
-    /** The connection is lost: until {@link #reconnected} or {@link #ended}, the client can rely on nothing. */
+    /**
+     * The connection is lost: until {@link #reconnected} or {@link #ended}, the client can rely on
+     * nothing.
+     */
     default void suspended(RecipeContext context) {}
 
     /** The session has ended, and the client's nodes with it. */

@@ -22,13 +22,19 @@ public interface RecipeContext {
     /** Calls another client, which is a server; it may never answer. */
     void call(NodeId server, long number);
 
-    /** An operation begins that consists of several questions. The history has the operation, not the questions. */
+    /**
+     * An operation begins that consists of several questions. The history has the operation, not
+     * the questions.
+     */
     void begin(Command operation);
 
     /** The operation has succeeded. */
     void done(Value value);
 
-    /** The operation was a read that the client answered from its own copy; the version is that of the write. */
+    /**
+     * The operation was a read that the client answered from its own copy; the version is that of
+     * the write.
+     */
     void doneFromCopy(Value value, Version version);
 
     /** The operation has succeeded at another client, which is a server. */

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Hands out values that are easy to follow in a report: 1, 2, 3 or milk, eggs, bread. All clients of a run share one, so each value is used once. */
+/**
+ * Hands out values that are easy to follow in a report: 1, 2, 3 or milk, eggs, bread. All clients
+ * of a run share one, so each value is used once.
+ */
 public final class Values {
     private static final List<String> GROCERIES = List.of(
             "milk", "eggs", "bread", "tea", "rice", "jam", "salt", "figs", "ham", "oil", "nuts",
@@ -17,7 +20,9 @@ public final class Values {
     private long numbers;
     private int groceries;
 
-    /** The keys that are in use, for workloads with the same number of keys and of writes to each. */
+    /**
+     * The keys that are in use, for workloads with the same number of keys and of writes to each.
+     */
     public ActiveKeys keys(long count, long writesPerKey) {
         return keys.computeIfAbsent(
                 List.of(count, writesPerKey), _ -> new ActiveKeys(count, writesPerKey));

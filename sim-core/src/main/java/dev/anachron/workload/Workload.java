@@ -11,7 +11,10 @@ import dev.anachron.spi.Settings;
 
 import java.util.List;
 
-/** Generates the operations of one client, one after the other. Each client of each run has an object of its own. */
+/**
+ * Generates the operations of one client, one after the other. Each client of each run has an
+ * object of its own.
+ */
 public interface Workload {
     /** The setting for {@link #untilNanos}. */
     Setting UNTIL = Setting.duration(
@@ -42,7 +45,9 @@ public interface Workload {
         return ClientStep.REST;
     }
 
-    /** Whether a command relies on the end of the one before, so that operations must not overlap. */
+    /**
+     * Whether a command relies on the end of the one before, so that operations must not overlap.
+     */
     default boolean isSequential() {
         return needsSessions();
     }
@@ -78,7 +83,9 @@ public interface Workload {
         return false;
     }
 
-    /** The kinds of changes that the workload may send. Settings about other kinds have no effect. */
+    /**
+     * The kinds of changes that the workload may send. Settings about other kinds have no effect.
+     */
     default List<Class<? extends Command>> changes() {
         if (needsSessions()) {
             return List.of(ZnodeRequest.class);

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 class ClockLineTest {
     private static final long YEAR = 365L * 24 * 3600 * SimTime.SECOND;
 
-    /** Whoever sets a timer by a wrong clock gets the very nanosecond at which it shows that time. */
+    /**
+     * Whoever sets a timer by a wrong clock gets the very nanosecond at which it shows that time.
+     */
     @Property
     void aTimerRingsAtTheFirstInstantAtWhichTheClockShowsIt(
             @ForAll @LongRange(min = -YEAR, max = YEAR) long shown,

@@ -32,8 +32,8 @@ class DistributionTest {
     /**
      * A distribution and what the textbook says of it.
      *
-     * @param kurtosis the fourth central moment over the squared variance: how exactly samples of this
-     *     size tell the variance
+     * @param kurtosis the fourth central moment over the squared variance: how exactly samples of
+     *     this size tell the variance
      */
     record Known(
             Distribution distribution,

@@ -63,7 +63,9 @@ class RandomStreamTest {
                         "10450023813501588000");
     }
 
-    /** What a stream gives, to the last bit. These lines change only with a new format of results. */
+    /**
+     * What a stream gives, to the last bit. These lines change only with a new format of results.
+     */
     record Pinned(String path, Distribution distribution, String values) {
         @Override
         public String toString() {
@@ -181,7 +183,9 @@ class RandomStreamTest {
         assertThat(root.child("a").nextLong()).isEqualTo(expected);
     }
 
-    /** Pairs of draws of two streams fill a square evenly, also for names and seeds that are alike. */
+    /**
+     * Pairs of draws of two streams fill a square evenly, also for names and seeds that are alike.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"1 n1 n2", "1 n1→n2 n2→n1", "1 a aa", "0 0 1", "-1 x y"})
     void siblingsAreIndependent(String seedAndNames) {
@@ -267,8 +271,8 @@ class RandomStreamTest {
     }
 
     /**
-     * Without the rejection a bound of three quarters of 2^63 would show at once: 2^64 is not a multiple
-     * of it, and every third number would come twice as often.
+     * Without the rejection a bound of three quarters of 2^63 would show at once: 2^64 is not a
+     * multiple of it, and every third number would come twice as often.
      */
     @Test
     void largeBoundsAreEvenToo() {

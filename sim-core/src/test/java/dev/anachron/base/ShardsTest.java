@@ -61,7 +61,10 @@ class ShardsTest {
                 .isEqualTo(expected);
     }
 
-    /** Karger's promise: a new shard takes its share from all, and nothing moves between the old ones. */
+    /**
+     * Karger's promise: a new shard takes its share from all, and nothing moves between the old
+     * ones.
+     */
     @ParameterizedTest(name = "from {0} shards to one more")
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 19})
     void aNewShardTakesItsShareAndNothingElseMoves(int before) {

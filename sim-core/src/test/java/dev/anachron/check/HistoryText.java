@@ -69,8 +69,8 @@ public final class HistoryText {
     }
 
     /**
-     * Operations without times, separated by semicolons, each after the one before it: {@code c1 write x=1 v1@1; c2
-     * read x → nil}.
+     * Operations without times, separated by semicolons, each after the one before it:
+     * {@code c1 write x=1 v1@1; c2 read x → nil}.
      */
     public static History inSequence(String text) {
         StringBuilder lines = new StringBuilder();

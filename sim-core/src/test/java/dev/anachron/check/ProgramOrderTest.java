@@ -16,7 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A client that calls at the very instant of its last answer was answered first. */
 class ProgramOrderTest {
-    /** Each history, and its twin in which the operations that meet are those of different clients. */
+    /**
+     * Each history, and its twin in which the operations that meet are those of different clients.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         a client sees its own write        | c1 write x=1 [0,10]; c1 read x → nil [10,15]                                | c1 write x=1 [0,10]; c2 read x → nil [10,15]

@@ -28,8 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Terms, positions and versions of different shards have nothing to do with each other: the same run is
- * judged as of two shards, s1 (n1 n2, which keep x and z) and s2 (n3 n4, which keep y and k6), and as of one cluster.
+ * Terms, positions and versions of different shards have nothing to do with each other: the same
+ * run is judged as of two shards, s1 (n1 n2, which keep x and z) and s2 (n3 n4, which keep y and
+ * k6), and as of one cluster.
  */
 class ShardsTest {
     private static final Shards TWO = Shards.of(
@@ -108,7 +109,10 @@ class ShardsTest {
                 .isFalse();
     }
 
-    /** The story of a wrong read is that of its own shard, with the numbers of operations of the run. */
+    /**
+     * The story of a wrong read is that of its own shard, with the numbers of operations of the
+     * run.
+     */
     @Test
     void aStoryIsToldFromWhatItsShardDid() {
         History history = history("""
@@ -139,7 +143,9 @@ class ShardsTest {
                         """);
     }
 
-    /** What the read demanded came from the other shard, or from its own, or it demanded nothing. */
+    /**
+     * What the read demanded came from the other shard, or from its own, or it demanded nothing.
+     */
     @ParameterizedTest(name = "at least {0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
         7@1 | The read demanded 7@1, which c1 had from its write y=1: a place in the log of shard s2, which says nothing about the log of shard s1.

@@ -15,24 +15,24 @@ import java.util.stream.IntStream;
 
 /**
  * Every history of so many reads and writes on a register, one of each class that a definition of a
- * register cannot tell apart. A write may be of unknown outcome; a read returns the initial value, a
- * written one, or one that nobody wrote. What is left out, and why nothing is lost by it:
+ * register cannot tell apart. A write may be of unknown outcome; a read returns the initial value,
+ * a written one, or one that nobody wrote. What is left out, and why nothing is lost by it:
  *
  * <ul>
  *   <li><em>Times.</em> Definitions see of time only what ended before what began. So times are the
  *       numbers 0, 1, … as few as possible: at each something begins, and at each but perhaps the
  *       last something ends. These are the interval orders, which Fishburn numbers count: 1, 2, 5,
  *       15, 53, 217, 1014.
- *   <li><em>Clients.</em> Each operation has its own. What one client asks for comes in its order also
- *       where one operation ends at the moment at which the next begins; then times could as well be
- *       chosen so that it ends before.
+ *   <li><em>Clients.</em> Each operation has its own. What one client asks for comes in its order
+ *       also where one operation ends at the moment at which the next begins; then times could as
+ *       well be chosen so that it ends before.
  *   <li><em>The order of operations with the same call and return.</em> They come reads first, by
  *       value, and then writes.
- *   <li><em>The names of values.</em> To swap two written values throughout changes no judgement. Of
- *       all ways to name them comes the one in which earlier numbers are written earlier, and, of
- *       values that are written at the same times, are read earlier.
- *   <li><em>A second value that nobody wrote.</em> One read of such a value makes a history illegal;
- *       with more of them it stays so.
+ *   <li><em>The names of values.</em> To swap two written values throughout changes no judgement.
+ *       Of all ways to name them comes the one in which earlier numbers are written earlier, and,
+ *       of values that are written at the same times, are read earlier.
+ *   <li><em>A second value that nobody wrote.</em> One read of such a value makes a history
+ *       illegal; with more of them it stays so.
  *   <li><em>Operations that failed, and reads of unknown outcome.</em> They bind nobody.
  * </ul>
  */
@@ -134,7 +134,9 @@ public final class SmallHistories {
         }
     }
 
-    /** At how many moments something has still to end; more than there is if it is too late for one. */
+    /**
+     * At how many moments something has still to end; more than there is if it is too late for one.
+     */
     private int unended(int from) {
         int unended = 0;
         for (int moment = 0; moment < moments - 1; moment++) {
@@ -208,7 +210,9 @@ public final class SmallHistories {
         return made.get(operations - 1).invokedNanos() == moments - 1;
     }
 
-    /** Whether to name any two values the other way round would not give a history that comes first. */
+    /**
+     * Whether to name any two values the other way round would not give a history that comes first.
+     */
     private boolean wellNamed() {
         for (int value = 1; value < values; value++) {
             int writes = lead(~value, ~(value + 1));

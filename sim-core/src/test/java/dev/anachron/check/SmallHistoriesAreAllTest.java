@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@link SmallHistories} leaves nothing out but second reads of what nobody wrote, and shows nothing twice. */
+/**
+ * {@link SmallHistories} leaves nothing out but second reads of what nobody wrote, and shows
+ * nothing twice.
+ */
 @Tag("long")
 class SmallHistoriesAreAllTest {
     private static final int MOMENTS = 12;

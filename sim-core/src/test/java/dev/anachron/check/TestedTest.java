@@ -19,8 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What "tested" means, over random histories of registers. If an older value, or none, would have broken the promise, it
- * was put to the test. If it was put to the test, some other answer that was possible would have broken it.
+ * What "tested" means, over random histories of registers. If an older value, or none, would have
+ * broken the promise, it was put to the test. If it was put to the test, some other answer that was
+ * possible would have broken it.
  */
 class TestedTest {
     private static final int HISTORIES = 600;
@@ -95,7 +96,9 @@ class TestedTest {
         return checker.check(Dossier.of(new History(operations)));
     }
 
-    /** Two or three clients on one or two registers, whose reads return anything that they could. */
+    /**
+     * Two or three clients on one or two registers, whose reads return anything that they could.
+     */
     private static List<Operation> operations(Random random) {
         List<Operation> made = new ArrayList<>();
         int objects = 1 + random.nextInt(2);

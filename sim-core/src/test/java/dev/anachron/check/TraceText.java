@@ -66,7 +66,9 @@ public final class TraceText {
         return new Trace(withCauses(events), "0".repeat(64));
     }
 
-    /** What a node notes in the instant in which it has heard a message is caused by that message. */
+    /**
+     * What a node notes in the instant in which it has heard a message is caused by that message.
+     */
     public static List<TraceEvent> withCauses(List<TraceEvent> events) {
         List<TraceEvent> linked = new ArrayList<>();
         Delivered last = null;

@@ -29,10 +29,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Small histories and what everybody says of them, word for word. A transcript is both: a title after
- * {@code ==}, the operations, the trace after {@code --} where there is one, and then, after {@code >},
- * what was found. To add a history is to write it there and to let {@code -Danachron.golden=rewrite}
- * add the findings, which a person reads.
+ * Small histories and what everybody says of them, word for word. A transcript is both: a title
+ * after {@code ==}, the operations, the trace after {@code --} where there is one, and then, after
+ * {@code >}, what was found. To add a history is to write it there and to let
+ * {@code -Danachron.golden=rewrite} add the findings, which a person reads.
  */
 class TranscriptsTest {
     private static final Path FOLDER = Path.of("src", "test", "resources", "golden", "check");
@@ -100,8 +100,9 @@ class TranscriptsTest {
     }
 
     /**
-     * What each checker finds by itself and, where that is something else, together with the others; all
-     * that find the same in one line. Who looks for facts that the trace has not is passed over.
+     * What each checker finds by itself and, where that is something else, together with the
+     * others; all that find the same in one line. Who looks for facts that the trace has not is
+     * passed over.
      */
     private static void judge(Story story, StringBuilder page) {
         History history = story.history();

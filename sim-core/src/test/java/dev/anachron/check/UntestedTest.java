@@ -8,7 +8,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Promises that could not have been broken, each with a neighbour that another answer would have broken. */
+/**
+ * Promises that could not have been broken, each with a neighbour that another answer would have
+ * broken.
+ */
 class UntestedTest {
     @ParameterizedTest(name = "{0}: {3}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -42,7 +42,10 @@ class ClientTest {
                 request.serial(), request.attempt(), leader == null ? null : new NodeId(leader));
     }
 
-    /** Three nodes, links of 10 ms, nodes that take no time; retry after 100 ms, patience of a second. */
+    /**
+     * Three nodes, links of 10 ms, nodes that take no time; retry after 100 ms, patience of a
+     * second.
+     */
     static Setups nodes(Answering.Manners manners) {
         return Setups.of(new Answering(manners), 3)
                 .latency(Latency.constant(SimTime.millis(10)))

@@ -23,7 +23,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A router, message by message. x is kept by s1, which is a1 a2 a3, and y by s2, which is b1 b2 b3. */
+/**
+ * A router, message by message. x is kept by s1, which is a1 a2 a3, and y by s2, which is b1 b2 b3.
+ */
 class RouterTest {
     private static final Tcp NOTHING_LOST = new Tcp() {
         @Override

@@ -141,7 +141,10 @@ class SessionRulesTest {
                         Version.NONE, new Version(1, 3), new Version(1, 5), new Version(1, 5));
     }
 
-    /** x is on the shard s1 (n1), y on s2 (n2 n3): what reads of them demand after the writes so far. */
+    /**
+     * x is on the shard s1 (n1), y on s2 (n2 n3): what reads of them demand after the writes so
+     * far.
+     */
     @ParameterizedTest(name = "{0}: x {1}, y {2}, then x {3}, y {4}")
     @CsvSource({
         "per-shard,   900@1, 0@0,   900@1, 7@3",

@@ -42,7 +42,9 @@ class AlignmentTest {
 
     // A clock that drifts
 
-    /** Raft sets timers by the clock, so the first timer of that node that fires is the first event. */
+    /**
+     * Raft sets timers by the clock, so the first timer of that node that fires is the first event.
+     */
     @Property(tries = SEEDS, seed = "20261121")
     void aDriftChangesNothingBeforeATimerOfThatNode(@ForAll long seed) {
         Run without = Simulation.run(raft().build(), seed);
@@ -198,7 +200,9 @@ class AlignmentTest {
         return List.copyOf(lost.values());
     }
 
-    /** How long each message from or to that party was under way, in the order of sending, by link. */
+    /**
+     * How long each message from or to that party was under way, in the order of sending, by link.
+     */
     private static SortedMap<String, List<Long>> delays(Run run, String party) {
         SortedMap<Long, TraceEvent.Sent> sent = new TreeMap<>();
         run.trace().of(TraceEvent.Sent.class).forEach(event -> sent.put(event.id(), event));

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * In the steady state the engine makes no objects: not for a timer, and for a delivery none beside the
- * message, which here is always the same one. Two runs are compared of which one is longer, so that
- * what a run needs to begin does not count.
+ * In the steady state the engine makes no objects: not for a timer, and for a delivery none beside
+ * the message, which here is always the same one. Two runs are compared of which one is longer, so
+ * that what a run needs to begin does not count.
  */
 @Tag("long")
 class AllocationTest {

@@ -104,7 +104,9 @@ class ByzantineFaultTest {
         }
     }
 
-    /** Five nodes, links of 10 ms, no time for work; 1 at 100 ms, 2 at 200 ms, and so on up to 9. */
+    /**
+     * Five nodes, links of 10 ms, no time for work; 1 at 100 ms, 2 at 200 ms, and so on up to 9.
+     */
     private static Setups counting() {
         return Setups.of(new Counting(), 5)
                 .latency(Latency.constant(SimTime.millis(10)))

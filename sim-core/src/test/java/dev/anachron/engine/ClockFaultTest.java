@@ -282,7 +282,9 @@ class ClockFaultTest {
                 .containsExactly(3L, 5L);
     }
 
-    /** Nobody reads these clocks, no timer goes by them, and the fault has no number in its name. */
+    /**
+     * Nobody reads these clocks, no timer goes by them, and the fault has no number in its name.
+     */
     @Test
     void howFastAClockIsLedBackIsPartOfTheFingerprint() {
         assertThat(LongStream.of(1, 2)

@@ -19,7 +19,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A protocol may call its leader as it likes: the fact says that it leads, or the node's state does. */
+/**
+ * A protocol may call its leader as it likes: the fact says that it leads, or the node's state
+ * does.
+ */
 class CoordinatorsTest {
     /** Every node takes the same role in epoch 1. */
     private record Usurpers(String role, boolean factLeads, boolean stateLeads)

@@ -86,7 +86,9 @@ class DeterminismTest {
         assertThat(harmless.history().operations()).isEqualTo(calm.history().operations());
     }
 
-    /** With this seed the client never waits when its next instant comes, which would pass unused. */
+    /**
+     * With this seed the client never waits when its next instant comes, which would pass unused.
+     */
     @Test
     void anotherClientLeavesTheDrawsOfTheFirstAlone() {
         List<Long> alone = instantsOf(

@@ -26,8 +26,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What befalls disks, seen on the smallest protocol: one node that counts, links of 10 ms, writes of
- * 5 ms. c1 asks at 200, 400 and 600 ms; the writes begin at 210, 410 and 610 ms and take 5 ms.
+ * What befalls disks, seen on the smallest protocol: one node that counts, links of 10 ms, writes
+ * of 5 ms. c1 asks at 200, 400 and 600 ms; the writes begin at 210, 410 and 610 ms and take 5 ms.
  */
 class DiskFaultTest {
     private static Setups echo() {

@@ -39,7 +39,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every fault of the links has the effect that its name promises, alone and together with others. */
+/**
+ * Every fault of the links has the effect that its name promises, alone and together with others.
+ */
 class LinkFaultEffectTest {
     private static final Latency TEN_MILLIS = Latency.constant(SimTime.millis(10));
     private static final Latency NOTHING = Latency.constant(0);
@@ -47,7 +49,9 @@ class LinkFaultEffectTest {
     private static final Filter EVERYTHING = Filter.between(EVERYBODY, EVERYBODY);
     private static final Filter TOLD = Filter.between(List.of("n1"), List.of("n2"));
 
-    /** Two nodes, links of 10 ms, no time for work or writes; c1 asks at 210, 220, 230 and 240 ms. */
+    /**
+     * Two nodes, links of 10 ms, no time for work or writes; c1 asks at 210, 220, 230 and 240 ms.
+     */
     private static Setups echo() {
         Setups setups = Setups.of(new Echo(), 2)
                 .latency(TEN_MILLIS)
@@ -69,7 +73,9 @@ class LinkFaultEffectTest {
         return new LinkFault(EVERYTHING, trouble);
     }
 
-    /** What n1 told n2, and when it arrived: without faults {@code 1@230ms 2@250ms 3@270ms 4@290ms}. */
+    /**
+     * What n1 told n2, and when it arrived: without faults {@code 1@230ms 2@250ms 3@270ms 4@290ms}.
+     */
     private static List<String> told(Run run) {
         return run.trace()
                 .of(TraceEvent.Delivered.class)
@@ -232,7 +238,10 @@ class LinkFaultEffectTest {
         assertThat(run.faults().get(0).effects()).isEqualTo(Map.of("messagesDelayed", 4L));
     }
 
-    /** Faults that struck earlier have no say either, and to all others happens what would have happened. */
+    /**
+     * Faults that struck earlier have no say either, and to all others happens what would have
+     * happened.
+     */
     @Test
     void whatIsSparedComesThrough() {
         Fault some = new LinkFault(TOLD, new Loss(0.3, 0));

@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who hears whom in each shape of a partition, seen on nodes that talk to all others all the time. */
+/**
+ * Who hears whom in each shape of a partition, seen on nodes that talk to all others all the time.
+ */
 class PartitionShapesTest {
     private static final int TRIES = 40;
     private static final String SEED = "20261121";

@@ -101,7 +101,9 @@ class ShardedRunTest {
         assertThat(tested).isGreaterThan(400);
     }
 
-    /** A word with a shard means nodes of that shard, and both shards have a leader to be crashed. */
+    /**
+     * A word with a shard means nodes of that shard, and both shards have a leader to be crashed.
+     */
     @Brief(rows = 1)
     @ParameterizedTest(name = "{0} is among {1}")
     @CsvSource({
@@ -161,7 +163,10 @@ class ShardedRunTest {
                 .anyMatch(text -> text.startsWith(node + " TimeoutNow"));
     }
 
-    /** The next crash waits for another leader of that shard, the one that keeps x, not for any leader. */
+    /**
+     * The next crash waits for another leader of that shard, the one that keeps x, not for any
+     * leader.
+     */
     @Tag("brief")
     @Test
     void failoversStayInTheirShard() {
@@ -176,7 +181,9 @@ class ShardedRunTest {
                 .containsExactly("s1");
     }
 
-    /** Looking more often than an election takes, it is not content with the other shard's leader. */
+    /**
+     * Looking more often than an election takes, it is not content with the other shard's leader.
+     */
     @Test
     void whoCrashedComesBackWhenAnotherLeadsItsShard() {
         Fault often =

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Why clients waited, and why they got wrong answers, in random runs: word for word, as people read it. After a change on
- * purpose, {@code -Danachron.golden=rewrite} writes the texts anew.
+ * Why clients waited, and why they got wrong answers, in random runs: word for word, as people read
+ * it. After a change on purpose, {@code -Danachron.golden=rewrite} writes the texts anew.
  */
 @Tag("long")
 class OutageTranscriptsTest {

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Durability of stores without a log. Some of their nodes do not note what their disks have kept, and checkers must
- * know it nevertheless.
+ * Durability of stores without a log. Some of their nodes do not note what their disks have kept,
+ * and checkers must know it nevertheless.
  */
 class KeptWritesTest {
     private static final List<String> ALL = List.of("n1", "n2", "n3");
@@ -85,7 +85,9 @@ class KeptWritesTest {
                 .step(500, "c1", new Command.Write("x", 1));
     }
 
-    /** After a power cut, the origin of a cache gives the number of a lost write to the next one. */
+    /**
+     * After a power cut, the origin of a cache gives the number of a lost write to the next one.
+     */
     @Test
     void aWriteWithTheNumberOfALostOneIsAnotherWrite() {
         Setups cut = written("cache")

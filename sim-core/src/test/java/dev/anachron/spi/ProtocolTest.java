@@ -27,7 +27,9 @@ class ProtocolTest {
         }
     }
 
-    /** Commands with a condition need one order, which a protocol without a leader has to vouch for. */
+    /**
+     * Commands with a condition need one order, which a protocol without a leader has to vouch for.
+     */
     @Test
     void aProtocolServesWhatItsServiceAllows() {
         Protocol leaderless = new Bare() {

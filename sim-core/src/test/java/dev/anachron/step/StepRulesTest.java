@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each rule with steps that break it, and similar ones that keep it. A step is a node's number and what its handler did. */
+/**
+ * Each rule with steps that break it, and similar ones that keep it. A step is a node's number and
+ * what its handler did.
+ */
 class StepRulesTest {
     private static final List<NodeId> NODES =
             List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));

@@ -19,11 +19,12 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 
 /**
- * An example of a protocol, which uses all that most protocols need: each node counts the requests of clients, saves the
- * count, tells its peers, and ticks every 100 ms.
+ * An example of a protocol, which uses all that most protocols need: each node counts the requests
+ * of clients, saves the count, tells its peers, and ticks every 100 ms.
  *
- * <p>Five types make a cluster run: a {@link Protocol} makes a {@link Node} from its {@link NodeContext}, and the node
- * takes {@link Message}s and acts through its {@link Outbox}. Each of the others adds one ability:
+ * <p>Five types make a cluster run: a {@link Protocol} makes a {@link Node} from its
+ * {@link NodeContext}, and the node takes {@link Message}s and acts through its {@link Outbox}.
+ * Each of the others adds one ability:
  *
  * <ul>
  *   <li>{@link Request}: a client asks, and gets an answer.

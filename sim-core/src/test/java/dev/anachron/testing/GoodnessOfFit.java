@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * Whether samples look like the distribution they are said to come from, at a significance of one in a
- * thousand. Seeds are fixed, so a test that passes once passes always.
+ * Whether samples look like the distribution they are said to come from, at a significance of one
+ * in a thousand. Seeds are fixed, so a test that passes once passes always.
  *
  * @param statistic how far the samples are from the distribution
  * @param critical what one run in a thousand exceeds when they do come from it
@@ -21,9 +21,9 @@ public record GoodnessOfFit(double statistic, double critical) {
 
     /**
      * Kolmogorov and Smirnov: the greatest distance between the samples' step function and the
-     * distribution function. The critical value is the first term of Kolmogorov's limit (Smirnov, "Table
-     * for estimating the goodness of fit of empirical distributions", 1948), which is exact to six digits
-     * here.
+     * distribution function. The critical value is the first term of Kolmogorov's limit (Smirnov,
+     * "Table for estimating the goodness of fit of empirical distributions", 1948), which is exact
+     * to six digits here.
      */
     public static GoodnessOfFit kolmogorovSmirnov(double[] samples, DoubleUnaryOperator cdf) {
         double[] sorted = samples.clone();
@@ -39,9 +39,9 @@ public record GoodnessOfFit(double statistic, double critical) {
     }
 
     /**
-     * Pearson's chi-square over classes that each expect five or more. The critical value is that of
-     * Wilson and Hilferty, "The Distribution of Chi-Square" (1931): within 1% from three degrees of
-     * freedom up.
+     * Pearson's chi-square over classes that each expect five or more. The critical value is that
+     * of Wilson and Hilferty, "The Distribution of Chi-Square" (1931): within 1% from three degrees
+     * of freedom up.
      */
     public static GoodnessOfFit chiSquare(long[] counts, double[] probabilities) {
         double n = Arrays.stream(counts).sum();

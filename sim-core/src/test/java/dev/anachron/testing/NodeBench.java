@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One node on a bench: a test hands it messages and timers and reads what it put into its outbox, as
- * lines such as {@code →n2 VoteReply term=1 granted}.
+ * One node on a bench: a test hands it messages and timers and reads what it put into its outbox,
+ * as lines such as {@code →n2 VoteReply term=1 granted}.
  */
 public final class NodeBench {
     private final Protocol protocol;

@@ -30,14 +30,19 @@ import dev.anachron.trace.FaultType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Trouble drawn from a seed: partitions of all shapes, crashes, pauses and loss, one after the other. */
+/**
+ * Trouble drawn from a seed: partitions of all shapes, crashes, pauses and loss, one after the
+ * other.
+ */
 public final class RandomFaults {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final List<String> CLIENTS = List.of("c1", "c2", "c3");
 
     private RandomFaults() {}
 
-    /** Adds eight faults to a cluster of three nodes and three clients that runs for four seconds. */
+    /**
+     * Adds eight faults to a cluster of three nodes and three clients that runs for four seconds.
+     */
     public static Setups onto(Setups setups, long seed) {
         RandomStream random = RandomStream.root(seed).child("plan");
         for (int i = 0; i < 8; i++) {
@@ -46,7 +51,9 @@ public final class RandomFaults {
         return setups;
     }
 
-    /** Adds sixty short crashes and some cuts to a cluster of five nodes that runs for six seconds. */
+    /**
+     * Adds sixty short crashes and some cuts to a cluster of five nodes that runs for six seconds.
+     */
     public static Setups crashes(Setups setups, long seed) {
         RandomStream random = RandomStream.root(seed).child("crashes");
         for (int i = 0; i < 60; i++) {
@@ -65,8 +72,8 @@ public final class RandomFaults {
     }
 
     /**
-     * Adds trouble with machines that a correct protocol must bear: collections, slow processors, disks
-     * that are slow, stall or fill up, power cuts, and wall clocks that are anywhere.
+     * Adds trouble with machines that a correct protocol must bear: collections, slow processors,
+     * disks that are slow, stall or fill up, power cuts, and wall clocks that are anywhere.
      */
     public static Setups machines(Setups setups, long seed) {
         RandomStream random = RandomStream.root(seed).child("machines");

@@ -18,7 +18,9 @@ import dev.anachron.spi.Timer;
 
 import java.util.List;
 
-/** A protocol whose nodes read their clocks every 100 ms by themselves, and note what these show. */
+/**
+ * A protocol whose nodes read their clocks every 100 ms by themselves, and note what these show.
+ */
 public final class Reading implements Protocol {
     /** The only timer. */
     private record Tick() implements Timer {

@@ -14,8 +14,8 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 
 /**
- * A protocol whose nodes do one thing at every tick and one at every message, given as code. The timer
- * and the message are made once.
+ * A protocol whose nodes do one thing at every tick and one at every message, given as code. The
+ * timer and the message are made once.
  */
 public record Ticking(Handler onTick, Handler onPing, boolean rests) implements Protocol {
     public static final Timer TICK = new Tick();

@@ -46,7 +46,9 @@ class VisibilityTest {
         assertThat(visibility.sweptNanos(0.999)).isEqualTo(SimTime.NEVER);
     }
 
-    /** Exponential with mean 1 ms: the 99.9th percentile is ln 1000 ms, and every step is a chance. */
+    /**
+     * Exponential with mean 1 ms: the 99.9th percentile is ln 1000 ms, and every step is a chance.
+     */
     @Test
     void theFirstStepThatLooksGoodEnoughComesTooEarlyAndTheMoreSoTheSmallerTheSteps() {
         double exact = 1e6 * StrictMath.log(1000);

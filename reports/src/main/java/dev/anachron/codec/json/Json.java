@@ -55,7 +55,10 @@ public final class Json {
         return text(INDENTED, value);
     }
 
-    /** The value as text. It is written as bytes first, since only then does Jackson escape unpaired surrogates. */
+    /**
+     * The value as text. It is written as bytes first, since only then does Jackson escape unpaired
+     * surrogates.
+     */
     private static String text(ObjectWriteContext layout, JsonValue value) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try (JsonGenerator json = GENERATORS.createGenerator(layout, text)) {

@@ -8,7 +8,9 @@ import java.util.List;
 public final class Aligned {
     private Aligned() {}
 
-    /** The figures with axes that cover the values of all. Axes of different kinds stay as they are. */
+    /**
+     * The figures with axes that cover the values of all. Axes of different kinds stay as they are.
+     */
     public static List<Figure> of(List<Figure> figures) {
         List<Axis> x = widened(figures.stream().map(Figure::x).toList());
         List<Axis> y = widened(

@@ -4,7 +4,10 @@ import dev.anachron.base.Digits;
 
 import java.util.List;
 
-/** An axis of a chart, with numbers or with named lanes. It maps a value to its position between the two ends. */
+/**
+ * An axis of a chart, with numbers or with named lanes. It maps a value to its position between the
+ * two ends.
+ */
 public sealed interface Axis {
     /** This axis without its fixed ticks, if it has any. */
     default Axis withUsualTicks() {

@@ -17,9 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Places and draws the labels of bands and guides above the plot, in as many rows as they need without overlaps. Each
- * label is to the right of a thin line that rises from the start of its band. Rows are filled from the right, the
- * lowest first, so no such line crosses a label.
+ * Places and draws the labels of bands and guides above the plot, in as many rows as they need
+ * without overlaps. Each label is to the right of a thin line that rises from the start of its
+ * band. Rows are filled from the right, the lowest first, so no such line crosses a label.
  */
 final class BandLabels {
     private static final TextStyle LOOK = TextStyle.plain(13, false);

@@ -12,7 +12,10 @@ import dev.anachron.picture.model.TextStyle;
 
 import java.util.List;
 
-/** Draws a figure's faults as thin lanes above the plot: a lane for each label, with a bar for each band that has this label. */
+/**
+ * Draws a figure's faults as thin lanes above the plot: a lane for each label, with a bar for each
+ * band that has this label.
+ */
 record FaultLanes(Figure figure, double width) {
     private static final TextStyle LOOK = TextStyle.plain(12, false);
     private static final double LINE_HEIGHT = 13;

@@ -109,7 +109,9 @@ public record Figure(
         return List.copyOf(keys.values());
     }
 
-    /** The series in the lane "no answer", a strip above the plot for requests without a latency. */
+    /**
+     * The series in the lane "no answer", a strip above the plot for requests without a latency.
+     */
     List<Series> inLane() {
         return series.stream()
                 .filter(some -> some instanceof Series.Rug rug && rug.edge() == Series.Edge.TOP)

@@ -129,7 +129,10 @@ final class FigureLayout {
                         : null);
     }
 
-    /** Writes title and subtitle, and returns where they end. A long title is smaller, and then has more lines. */
+    /**
+     * Writes title and subtitle, and returns where they end. A long title is smaller, and then has
+     * more lines.
+     */
     private double writeHeading() {
         double room = page.width() - 2 * MARGIN;
         double fitting = Math.floor(room / TextStyle.plain(1, true).width(figure.title()));
@@ -148,7 +151,10 @@ final class FigureLayout {
         return Math.max(first, canvas.textLines(look, MARGIN, first - step, step, lines));
     }
 
-    /** Writes the label of the y axis, and the legend to the right of it, or above it if a key is too long; returns where they end. */
+    /**
+     * Writes the label of the y axis, and the legend to the right of it, or above it if a key is
+     * too long; returns where they end.
+     */
     private double writeLegend(double y) {
         String label = hasUnitsAtTicks(figure) ? figure.y().label() : label(figure.y());
         double from = MARGIN + AXIS.width(label) + 30;
@@ -173,7 +179,10 @@ final class FigureLayout {
         return baseline + 10;
     }
 
-    /** Writes a row of the legend. Returns the last base line, since a key that is wider than the page takes several lines. */
+    /**
+     * Writes a row of the legend. Returns the last base line, since a key that is wider than the
+     * page takes several lines.
+     */
     private double writeLegendRow(List<Series> row, double baseline) {
         double x = Math.max(
                 0,
@@ -209,7 +218,9 @@ final class FigureLayout {
         return Math.rint(MARGIN + Math.max(24, widest) + 10);
     }
 
-    /** Durations over time reach from milliseconds to seconds, so each of their ticks has its unit. */
+    /**
+     * Durations over time reach from milliseconds to seconds, so each of their ticks has its unit.
+     */
     private static boolean hasUnitsAtTicks(Figure figure) {
         return figure.x().isTime()
                 && figure.y().withUsualTicks() instanceof Axis.Numbers y
@@ -223,7 +234,9 @@ final class FigureLayout {
     }
 
     private static List<Tick> ticks(List<Ticks.Entry> ticks, DoubleUnaryOperator at) {
-        return ticks.stream().map(mark -> new Tick(at.applyAsDouble(mark.fraction()), mark.label())).toList();
+        return ticks.stream()
+                .map(mark -> new Tick(at.applyAsDouble(mark.fraction()), mark.label()))
+                .toList();
     }
 
     /** Only as many ticks as there is room for, given the extent of each label along the axis. */

@@ -19,7 +19,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Converts the series of a figure (points, lines, bars and so on) into marks at their positions in a drawing, with their labels and legend keys. */
+/**
+ * Converts the series of a figure (points, lines, bars and so on) into marks at their positions in
+ * a drawing, with their labels and legend keys.
+ */
 final class MarkLayout {
     /** More marks than this are a cloud, which texts may cover. */
     private static final int MAX_AVOIDED_MARKS = 60;
@@ -223,7 +226,9 @@ final class MarkLayout {
         marks.add(boxes(cells.role(), true, boxes));
     }
 
-    /** Writes a cell's two texts in its middle, as large as the cell permits within fixed limits. */
+    /**
+     * Writes a cell's two texts in its middle, as large as the cell permits within fixed limits.
+     */
     private void writeCellText(Series.Cell cell, Position middle, double width, double height) {
         double size = Math.clamp(height / 3, MIN_CELL_FONT, MAX_CELL_FONT);
         int maxLines = Math.max(1, (int) (height / (2.4 * MIN_CELL_FONT)));
@@ -240,7 +245,10 @@ final class MarkLayout {
 
     private record Line(String words, TextStyle look, double height) {}
 
-    /** Shrinks a wide text, then wraps it, and then shortens it in its middle, since similar texts differ at the end. */
+    /**
+     * Shrinks a wide text, then wraps it, and then shortens it in its middle, since similar texts
+     * differ at the end.
+     */
     private static List<Line> lines(String words, TextStyle look, double width, int maxLines) {
         double size = look.size() * Math.min(1, width / look.width(words));
         if (words.isEmpty()) {
@@ -321,7 +329,10 @@ final class MarkLayout {
         canvas.optionalText(LABEL, Anchor.START, start, y, words);
     }
 
-    /** Draws ticks along an edge. In the lane "no answer" each series has its own stripe, so that no client hides another. */
+    /**
+     * Draws ticks along an edge. In the lane "no answer" each series has its own stripe, so that no
+     * client hides another.
+     */
     private void rug(Series.Rug rug) {
         List<Series> stripes = Series.withMarks(scale.figure().inLane().toArray(Series[]::new));
         double height = PlotScale.IN_LANE / Math.max(1, stripes.size());

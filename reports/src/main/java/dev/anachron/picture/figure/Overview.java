@@ -6,8 +6,8 @@ import dev.anachron.report.content.SetUpLine;
 import java.util.List;
 
 /**
- * The data of the overview picture: a column for each variant or client group, with plots of latency above one of
- * staleness, on shared axes.
+ * The data of the overview picture: a column for each variant or client group, with plots of
+ * latency above one of staleness, on shared axes.
  *
  * @param note what is left out; often empty
  * @param first whether nothing broke; {@code report.json} keeps this key
@@ -27,7 +27,10 @@ public record Overview(
             return figures.getFirst().heading().notice();
         }
 
-        /** The verdict on the promises that did not break, which the first figure has as its subtitle. */
+        /**
+         * The verdict on the promises that did not break, which the first figure has as its
+         * subtitle.
+         */
         public String verdict() {
             return figures.getFirst().subtitle();
         }
@@ -45,6 +48,8 @@ public record Overview(
 
     /** A narrow picture of each column, for a phone. */
     public List<Drawing> stacked() {
-        return columns.stream().map(column -> OverviewLayout.onPage(List.of(column), 400)).toList();
+        return columns.stream()
+                .map(column -> OverviewLayout.onPage(List.of(column), 400))
+                .toList();
     }
 }

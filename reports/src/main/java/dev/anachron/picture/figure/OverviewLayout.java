@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Lays out an {@link Overview} as a grid of plots under one title and legend. A row of the grid is called a band. Long texts make the sheet grow. */
+/**
+ * Lays out an {@link Overview} as a grid of plots under one title and legend. A row of the grid is
+ * called a band. Long texts make the sheet grow.
+ */
 final class OverviewLayout {
     /** The least share of a slide's height that its plots take. */
     private static final double MIN_PLOT_SHARE = 0.605;
@@ -92,7 +95,10 @@ final class OverviewLayout {
         return layout.drawing(layout.textHeight() + PAGE_PLOTS_HEIGHT, "");
     }
 
-    /** The faults that every column with faults has in the same words. A single column labels its faults itself. */
+    /**
+     * The faults that every column with faults has in the same words. A single column labels its
+     * faults itself.
+     */
     private static List<Figure.Band> sharedFaults(List<Column> columns) {
         List<List<Figure.Band>> faultsPerColumn = columns.stream()
                 .map(column -> column.figures().getFirst().bands())
@@ -197,7 +203,9 @@ final class OverviewLayout {
 
     private FaultLanes ownFaults(Column column) {
         Figure first = column.figures().getFirst();
-        List<Figure.Band> own = first.bands().stream().filter(fault -> !isAmong(fault, sharedFaults)).toList();
+        List<Figure.Band> own = first.bands().stream()
+                .filter(fault -> !isAmong(fault, sharedFaults))
+                .toList();
         return new FaultLanes(
                 new Figure(first.heading(), first.x(), first.y(), List.of(), own, List.of()),
                 columnWidth);
@@ -240,7 +248,10 @@ final class OverviewLayout {
         return canvas.drawing(new Style.Classes("figure"), width, height, overview.title(), alt());
     }
 
-    /** A band's relative height. An axis with fixed ticks, as for a run without stale reads, needs little. */
+    /**
+     * A band's relative height. An axis with fixed ticks, as for a run without stale reads, needs
+     * little.
+     */
     private static double weight(Figure band) {
         return band.y() instanceof Axis.Ticked ? 0.2 : 1;
     }
@@ -255,7 +266,10 @@ final class OverviewLayout {
                 .collect(Collectors.joining("; ", "Latency and staleness over time. ", ""));
     }
 
-    /** Draws one plot of the grid. Only the left and bottom ones label their ticks, since all share their axes. */
+    /**
+     * Draws one plot of the grid. Only the left and bottom ones label their ticks, since all share
+     * their axes.
+     */
     private void plot(int column, int band, Box area) {
         Figure figure = columns.get(column).figures().get(band);
         List<Figure.Band> shaded = sharedFaults.isEmpty()
@@ -283,7 +297,9 @@ final class OverviewLayout {
     }
 
     private static List<Tick> labelled(List<Tick> ticks, boolean shown) {
-        return shown ? ticks : ticks.stream().map(tick -> new Tick(tick.at(), "")).toList();
+        return shown
+                ? ticks
+                : ticks.stream().map(tick -> new Tick(tick.at(), "")).toList();
     }
 
     private double left(int column) {

@@ -9,7 +9,10 @@ public enum Scale {
     LOG,
     /** Logarithmic from 1 on and linear below, so that there is a place for 0. */
     SYMLOG,
-    /** Percentiles below 100, each further nine as wide as the one before: 0, 90, 99 and 99.9 are equally far apart. */
+    /**
+     * Percentiles below 100, each further nine as wide as the one before: 0, 90, 99 and 99.9 are
+     * equally far apart.
+     */
     NINES;
 
     /** How far 0 lies below 1, in powers of ten. */

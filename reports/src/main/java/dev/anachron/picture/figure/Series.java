@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A group of marks of one kind and colour in a chart, such as points, a line or bars. The set is closed, since every
- * renderer draws every kind. Results store these records, so their names and components must stay.
+ * A group of marks of one kind and colour in a chart, such as points, a line or bars. The set is
+ * closed, since every renderer draws every kind. Results store these records, so their names and
+ * components must stay.
  */
 public sealed interface Series {
     /** The name in the legend; empty if the series has no key. */
@@ -227,7 +228,10 @@ public sealed interface Series {
         BOTTOM
     }
 
-    /** Marks along an edge, for values of x without a y. At the top they lie in the lane "no answer". */
+    /**
+     * Marks along an edge, for values of x without a y. At the top they lie in the lane "no
+     * answer".
+     */
     record Rug(String name, Role role, Edge edge, List<Double> at) implements Series {
         /** The lane without marks. */
         public static final Rug EMPTY = new Rug("", Role.MARK, Edge.TOP, List.of());

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Places and draws the labels right of a plot. Each is as near to its value as the others allow, and a thin line leads to one that had to move. */
+/**
+ * Places and draws the labels right of a plot. Each is as near to its value as the others allow,
+ * and a thin line leads to one that had to move.
+ */
 final class SideLabels {
     private static final double SIZE = 13;
     private static final double ROW = 15;

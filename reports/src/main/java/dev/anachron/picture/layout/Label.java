@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * A text that is still to be placed.
  *
  * @param text the text at its best place
- * @param shorter shorter wordings to try if the text does not fit; an empty one allows leaving the text out
+ * @param shorter shorter wordings to try if the text does not fit; an empty one allows leaving the
+ *     text out
  * @param lead the line that connects the text with its mark if they are apart; null for none
  */
 public record Label(

@@ -3,7 +3,10 @@ package dev.anachron.picture.layout;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gives labels above a time axis as many rows as they need. The number of rows decides where the axis begins. */
+/**
+ * Gives labels above a time axis as many rows as they need. The number of rows decides where the
+ * axis begins.
+ */
 public final class LabelRows {
     private record Taken(int row, double from, double to) {}
 
@@ -14,7 +17,10 @@ public final class LabelRows {
         this.most = most;
     }
 
-    /** Occupies a stretch in the first row that is free there, and returns this row; -1 if there is none. */
+    /**
+     * Occupies a stretch in the first row that is free there, and returns this row; -1 if there is
+     * none.
+     */
     public int take(double from, double to) {
         for (int row = 0; row < most; row++) {
             if (isFree(row, from, to)) {

@@ -62,7 +62,10 @@ public final class TextWidth {
         return lines;
     }
 
-    /** Like {@link #lines}, but a word that is wider than a line continues in the next, after a hyphen if it has one. */
+    /**
+     * Like {@link #lines}, but a word that is wider than a line continues in the next, after a
+     * hyphen if it has one.
+     */
     public static List<String> wrapped(String words, TextStyle look, double width, int maxLines) {
         List<String> lines = new ArrayList<>();
         String rest = words.strip();
@@ -113,7 +116,10 @@ public final class TextWidth {
         return words.length() <= letters ? words : atWord(words, letters - 1);
     }
 
-    /** The beginning of the text, without the part of a word at its end unless nothing else is left, and never with the part of a number. */
+    /**
+     * The beginning of the text, without the part of a word at its end unless nothing else is left,
+     * and never with the part of a number.
+     */
     private static String atWord(String words, int letters) {
         int end = words.charAt(letters) == ' ' ? letters : words.lastIndexOf(' ', letters);
         end = end <= 0 ? letters : end;

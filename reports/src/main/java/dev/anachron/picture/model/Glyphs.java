@@ -1,6 +1,9 @@
 package dev.anachron.picture.model;
 
-/** The widths of letters in DejaVu Sans, which is wider than most fonts. A table gives the same layout on every machine. */
+/**
+ * The widths of letters in DejaVu Sans, which is wider than most fonts. A table gives the same
+ * layout on every machine.
+ */
 final class Glyphs {
     private static final char FIRST = ' ';
 

@@ -58,7 +58,8 @@ public sealed interface Mark {
      * The area of a chart's data, with axes and grid. Its marks end at its edges.
      *
      * @param bands shaded stretches behind the marks
-     * @param time the true time at its left and right edge, so that a page can mark a moment; null if x is no time
+     * @param time the true time at its left and right edge, so that a page can mark a moment; null
+     *     if x is no time
      */
     record Plot(
             Box area,

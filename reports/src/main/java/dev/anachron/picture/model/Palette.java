@@ -1,9 +1,10 @@
 package dev.anachron.picture.model;
 
 /**
- * Assigns colours to roles, with the same meanings as on the rest of the page ({@code report.css}): vermilion for
- * broken promises, and yellow for faults. Reads are blue and writes green. Everything else is black or grey. Numbered
- * series also use green, purple, pink and olive, whose different lightness helps people with colour blindness.
+ * Assigns colours to roles, with the same meanings as on the rest of the page ({@code report.css}):
+ * vermilion for broken promises, and yellow for faults. Reads are blue and writes green. Everything
+ * else is black or grey. Numbered series also use green, purple, pink and olive, whose different
+ * lightness helps people with colour blindness.
  */
 public final class Palette {
     private Palette() {}

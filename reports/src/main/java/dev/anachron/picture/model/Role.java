@@ -85,7 +85,9 @@ public enum Role {
         return OF_TERMS.get(number % OF_TERMS.size());
     }
 
-    /** Whether a smaller number has the same colour, so that another feature must distinguish them. */
+    /**
+     * Whether a smaller number has the same colour, so that another feature must distinguish them.
+     */
     public static boolean repeats(int number) {
         return number >= NUMBERED.size();
     }

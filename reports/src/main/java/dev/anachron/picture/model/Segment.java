@@ -2,7 +2,10 @@ package dev.anachron.picture.model;
 
 import java.util.List;
 
-/** A straight line between two points, with the geometry for arrow heads and for crossings with boxes and other lines. */
+/**
+ * A straight line between two points, with the geometry for arrow heads and for crossings with
+ * boxes and other lines.
+ */
 public record Segment(double x, double y, double endX, double endY) {
     private static final double HEAD_LENGTH = 9;
 

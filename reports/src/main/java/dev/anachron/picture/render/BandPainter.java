@@ -9,7 +9,10 @@ import java.awt.RenderingHints;
 import java.awt.geom.AffineTransform;
 import java.util.Arrays;
 
-/** Shades the bands of a plot in whole, opaque pixels, since blending so large an area costs more than most charts. */
+/**
+ * Shades the bands of a plot in whole, opaque pixels, since blending so large an area costs more
+ * than most charts.
+ */
 final class BandPainter {
     private static final int PAPER_GREY = 0xFF;
     private static final int INK_GREY = 0x22;

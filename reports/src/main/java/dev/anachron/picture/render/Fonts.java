@@ -33,7 +33,9 @@ final class Fonts {
 
     private Fonts() {}
 
-    /** Measures a font in one thread at a time. This must happen before any other use of the font. */
+    /**
+     * Measures a font in one thread at a time. This must happen before any other use of the font.
+     */
     static void measure(Graphics2D graphics, Font font) {
         synchronized (MEASURED) {
             MEASURED.computeIfAbsent(

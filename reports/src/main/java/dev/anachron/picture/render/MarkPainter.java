@@ -18,7 +18,10 @@ import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The colours, strokes and shapes of marks for Java2D. This class also paints the marks outside the plot, which JFreeChart does not draw. */
+/**
+ * The colours, strokes and shapes of marks for Java2D. This class also paints the marks outside the
+ * plot, which JFreeChart does not draw.
+ */
 final class MarkPainter {
     private MarkPainter() {}
 

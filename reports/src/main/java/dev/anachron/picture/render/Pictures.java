@@ -4,7 +4,10 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether this Java can paint PNG files, and words the notices for the user if font libraries or letters are missing. */
+/**
+ * Checks whether this Java can paint PNG files, and words the notices for the user if font
+ * libraries or letters are missing.
+ */
 public final class Pictures {
     private static final int LETTERS_SHOWN = 3;
 
@@ -25,7 +28,9 @@ public final class Pictures {
         }
     }
 
-    /** Whether this Java can paint PNG files. Slim installations lack the native libraries for text. */
+    /**
+     * Whether this Java can paint PNG files. Slim installations lack the native libraries for text.
+     */
     public static synchronized boolean canPaint() {
         if (!tested) {
             prepare();

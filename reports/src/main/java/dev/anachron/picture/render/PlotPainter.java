@@ -37,7 +37,10 @@ import org.jfree.data.xy.XYIntervalSeriesCollection;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 
-/** Converts the plot of a drawing into a JFreeChart: axes, grid and marks. Its axes use design units, since the layout has already converted all values. */
+/**
+ * Converts the plot of a drawing into a JFreeChart: axes, grid and marks. Its axes use design
+ * units, since the layout has already converted all values.
+ */
 final class PlotPainter {
     static final Color TEXT = new Color(Palette.rgb(Role.MARK));
     private static final Color GRID = new Color(0, 0, 0, 0xFF - 0xE2);

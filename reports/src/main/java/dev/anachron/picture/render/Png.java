@@ -19,7 +19,10 @@ public final class Png {
     static final int WIDTH = 1920;
     static final int HEIGHT = 1080;
 
-    /** The image that a thread painted last. New ones for each of seventy charts would take half a gigabyte. */
+    /**
+     * The image that a thread painted last. New ones for each of seventy charts would take half a
+     * gigabyte.
+     */
     private static final ThreadLocal<WeakReference<BufferedImage>> CANVAS =
             ThreadLocal.withInitial(() -> new WeakReference<>(null));
 

@@ -21,7 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Writes drawings as SVG. Colours follow the page, and so its dark mode; without a page they are those of PNG. */
+/**
+ * Writes drawings as SVG. Colours follow the page, and so its dark mode; without a page they are
+ * those of PNG.
+ */
 public final class Svg {
     private static final int MANY_DOTS = 20;
 
@@ -91,7 +94,9 @@ public final class Svg {
         out.append("<desc id=\"" + id + "-desc\">" + escaped(drawing.description()) + "</desc>");
     }
 
-    /** Writes the plot's bounds for scripts that mark a moment: left, right, top, bottom, from, to. */
+    /**
+     * Writes the plot's bounds for scripts that mark a moment: left, right, top, bottom, from, to.
+     */
     private void time(Box area, Plot.Seconds time) {
         StringBuilder numbers = new StringBuilder();
         for (double number : new double[] {
@@ -146,7 +151,9 @@ public final class Svg {
         close("path", title);
     }
 
-    /** A tiny stroke with round ends looks like a filled circle, and takes a quarter of its bytes. */
+    /**
+     * A tiny stroke with round ends looks like a filled circle, and takes a quarter of its bytes.
+     */
     private void roundDots(Mark.Dots dots, Style.Paint paint, String title) {
         Role role = paint.role();
         out.append("<path");

@@ -8,7 +8,9 @@ import dev.anachron.picture.model.Shape;
 
 import java.util.List;
 
-/** A mark as the data of one SVG path, which is small and fast even with thousands of dots or bars. */
+/**
+ * A mark as the data of one SVG path, which is small and fast even with thousands of dots or bars.
+ */
 final class SvgPath {
     private final StringBuilder data = new StringBuilder();
 
@@ -58,7 +60,10 @@ final class SvgPath {
         return path.data.toString();
     }
 
-    /** A tiny stroke at each place, which round ends turn into a dot. It has a length, since some programs draw nothing otherwise. */
+    /**
+     * A tiny stroke at each place, which round ends turn into a dot. It has a length, since some
+     * programs draw nothing otherwise.
+     */
     static String points(List<Position> places) {
         SvgPath path = new SvgPath();
         places.forEach(at -> path.add("M", at.x(), at.y()).add("h.1"));
@@ -106,7 +111,10 @@ final class SvgPath {
         return this;
     }
 
-    /** A number with at most one decimal. More would be invisible, and each byte counts thousands of times. */
+    /**
+     * A number with at most one decimal. More would be invisible, and each byte counts thousands of
+     * times.
+     */
     static String number(double value) {
         return append(new StringBuilder(), value).toString();
     }

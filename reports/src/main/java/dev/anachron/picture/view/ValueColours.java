@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Gives each value, such as {@code x=3}, one background colour for all pictures of a run, so that values which follow each other in a lane differ. */
+/**
+ * Gives each value, such as {@code x=3}, one background colour for all pictures of a run, so that
+ * values which follow each other in a lane differ.
+ */
 public final class ValueColours {
     public static final ValueColours NONE = new ValueColours(List.of(), List.of());
 
@@ -34,7 +37,10 @@ public final class ValueColours {
         colour(Stream.concat(held, lanes.stream()).toList(), Role.OF_VALUES);
     }
 
-    /** @param objects for each object, what each lane shows of it in turn; no two objects share a colour */
+    /**
+     * @param objects for each object, what each lane shows of it in turn; no two objects share a
+     *     colour
+     */
     public static ValueColours apart(List<List<List<String>>> objects) {
         ValueColours all = new ValueColours(List.of(), List.of());
         for (int i = 0; i < objects.size(); i++) {

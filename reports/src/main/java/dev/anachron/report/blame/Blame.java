@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param promise the broken promise
  * @param suspects the faults that struck
- * @param enough the smallest sets of faults that alone cause the violation; an empty set if the violation needs no fault
- * @param without the smallest sets of faults without which the violation does not happen; if it needs no fault,
- *     the single faults without which the others prevent it
- * @param otherwise whether the promise still breaks without one of the sets in {@code without}, with another kind of
- *     proof
+ * @param enough the smallest sets of faults that alone cause the violation; an empty set if the
+ *     violation needs no fault
+ * @param without the smallest sets of faults without which the violation does not happen; if it
+ *     needs no fault, the single faults without which the others prevent it
+ * @param otherwise whether the promise still breaks without one of the sets in {@code without},
+ *     with another kind of proof
  * @param runs the number of runs that this took
  * @param complete whether all such sets are known
  * @param missed the messages that would have prevented the violation; null if this was not examined
@@ -53,7 +54,10 @@ public record Blame(
         return new Blame(promise, suspects, enough, without, otherwise, runs, complete, found);
     }
 
-    /** Whether one of the smallest sets contains the fault, or the others would prevent the violation. */
+    /**
+     * Whether one of the smallest sets contains the fault, or the others would prevent the
+     * violation.
+     */
     public boolean needs(int suspect) {
         return Stream.concat(enough.stream(), needsNone() ? without.stream() : Stream.of())
                 .anyMatch(set -> set.contains(suspect));

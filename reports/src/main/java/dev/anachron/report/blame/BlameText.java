@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Words a {@link Blame}: the faults that a violation needs, and the messages that would have prevented it. Each is a piece that pages can link. */
+/**
+ * Words a {@link Blame}: the faults that a violation needs, and the messages that would have
+ * prevented it. Each is a piece that pages can link.
+ */
 public final class BlameText {
     private static final int NAMED_AT_MOST = 4;
 
@@ -185,13 +188,18 @@ public final class BlameText {
         }
     }
 
-    /** The noun of a fault, such as {@code partition}, with its time if several faults share the noun. */
+    /**
+     * The noun of a fault, such as {@code partition}, with its time if several faults share the
+     * noun.
+     */
     private String name(Suspect suspect) {
         if (suspect.report() == Suspect.NO_REPORT) {
             return suspect.fault().what();
         }
         String noun = noun(suspect);
-        long alike = blame.suspects().stream().filter(other -> noun(other).equals(noun)).count();
+        long alike = blame.suspects().stream()
+                .filter(other -> noun(other).equals(noun))
+                .count();
         return noun + (alike == 1 ? "" : " at " + SimTime.span(suspect.fault().atNanos()));
     }
 

@@ -10,8 +10,8 @@ import java.util.List;
  * The messages that would have prevented a violation, found by runs in which they arrived. Until
  * then those runs were equal, including random choices.
  *
- * @param messages the smallest set that was found, in the order of sending; empty if many messages are needed,
- *     or if the violation happens even if all of them arrive
+ * @param messages the smallest set that was found, in the order of sending; empty if many messages
+ *     are needed, or if the violation happens even if all of them arrive
  * @param others the number of other messages that alone would have prevented it; only known if one
  *     is enough
  * @param candidates the number of messages lost, delayed or late before the promise broke
@@ -53,7 +53,10 @@ public record Missed(
             return " from " + from.owner() + " to " + to.owner();
         }
 
-        /** The fault {@code spare}, in the scenario's notation, that lets this message through. Until then the run is the same. */
+        /**
+         * The fault {@code spare}, in the scenario's notation, that lets this message through.
+         * Until then the run is the same.
+         */
         public String spared() {
             long micros = Math.max(0, sentNanos / SimTime.MICRO - 1);
             String within = usualNanos % SimTime.MILLI == 0

@@ -39,7 +39,10 @@ public record Odds(Subject promise, List<Point> points) {
      * @param after the first moment known to be after it
      */
     public record Turn(Point before, Point after) {
-        /** Whether there is no other event between the two points, so that the event at {@code before} caused the change. */
+        /**
+         * Whether there is no other event between the two points, so that the event at
+         * {@code before} caused the change.
+         */
         public boolean exact() {
             return !before.events().isEmpty();
         }

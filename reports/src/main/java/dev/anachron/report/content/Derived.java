@@ -8,7 +8,10 @@ import java.util.function.Function;
 public final class Derived<S> {
     private final Map<Function<S, ?>, Object> results = new HashMap<>();
 
-    /** The function's result for the source. Pass a constant, since the function is the key of the cache. */
+    /**
+     * The function's result for the source. Pass a constant, since the function is the key of the
+     * cache.
+     */
     @SuppressWarnings("unchecked") // a function is mapped to its result
     public synchronized <T> T get(Function<S, T> function, S source) {
         return (T) results.computeIfAbsent(function, _ -> function.apply(source));

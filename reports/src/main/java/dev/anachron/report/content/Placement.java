@@ -19,7 +19,9 @@ public final class Placement {
 
     private Placement() {}
 
-    /** {@code a (n1 n2 n3) keeps x, y; b (n4 n5 n6) keeps z}; empty if the cluster is not divided. */
+    /**
+     * {@code a (n1 n2 n3) keeps x, y; b (n4 n5 n6) keeps z}; empty if the cluster is not divided.
+     */
     public static String text(Run run) {
         return text(run, "; ");
     }

@@ -16,7 +16,8 @@ import java.util.List;
  * @param command the command that repeats the report
  * @param commandOfAll the command without its selection of variants
  * @param variants the variants that ran; the first is the scenario without changes
- * @param whole all variants of the scenario, even if they did not run; they decide the rows of the tables
+ * @param whole all variants of the scenario, even if they did not run; they decide the rows of the
+ *     tables
  * @param sets the changes that the command makes to the scenario, each as {@code path=value}
  * @param jars the jars that the command was given
  * @param summary what the variants show

@@ -19,8 +19,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Builds the line under a question that says what was set up, and shortens it to fit. A line can have a variant's
- * values, those that all variants share, or only the differences: "Quorum · 5 nodes · N=3, R=2, W=2 · sloppy".
+ * Builds the line under a question that says what was set up, and shortens it to fit. A line can
+ * have a variant's values, those that all variants share, or only the differences: "Quorum · 5
+ * nodes · N=3, R=2, W=2 · sloppy".
  *
  * @param variant the name with which the line begins; often empty
  * @param differing the values in which another variant differs
@@ -47,7 +48,9 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                     all.stream().map(variant -> FaultLine.of(variant, all)).toList());
         }
 
-        /** The settings and faults that all variants share. Only settings are cut to make it fit. */
+        /**
+         * The settings and faults that all variants share. Only settings are cut to make it fit.
+         */
         public String heading(Predicate<String> fits) {
             return FaultLine.joined(
                     shared().text(text -> fits.test(FaultLine.joined(text, sharedFaults))),
@@ -88,7 +91,10 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                 differing);
     }
 
-    /** The line above an answer. An answer may be about any variant, so the line has only what all share. */
+    /**
+     * The line above an answer. An answer may be about any variant, so the line has only what all
+     * share.
+     */
     public static SetUpLine of(Report report) {
         return OfVariants.of(report.variants()).shared();
     }
@@ -116,7 +122,10 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         return changed.values.isEmpty() && spared ? saying("no faults") : changed;
     }
 
-    /** The reader's change of settings in words; empty if it makes none of the author's texts about this variant out of date. */
+    /**
+     * The reader's change of settings in words; empty if it makes none of the author's texts about
+     * this variant out of date.
+     */
     public static String change(Report report, Judged judged) {
         return ReadersChange.text(report.scenario().told(), judged.variant(), report.sets());
     }
@@ -133,7 +142,10 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                 && text().length() <= PLAIN_LETTERS;
     }
 
-    /** A variant's line in a legend. The first variant lists the values that not all variants share; the others list how they differ from the first. */
+    /**
+     * A variant's line in a legend. The first variant lists the values that not all variants share;
+     * the others list how they differ from the first.
+     */
     public static SetUpLine inLegend(Variant variant, List<Variant> all) {
         Variant first = all.getFirst();
         return variant.name().equals(first.name())
@@ -141,7 +153,10 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                 : changed(variant, first);
     }
 
-    /** What one variant has in place of the other's values; empty if only faults, script or the like differ. */
+    /**
+     * What one variant has in place of the other's values; empty if only faults, script or the like
+     * differ.
+     */
     private static SetUpLine changed(Variant own, Variant other) {
         List<SetupValue> found = differing(own, other).toList();
         // With another script, a value may be missing only because no step needs it.
@@ -154,7 +169,10 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         return new SetUpLine("", found, found);
     }
 
-    /** The words for a value that a variant lacks. A clock that neither the cluster nor a fault sets is better than any real one. */
+    /**
+     * The words for a value that a variant lacks. A clock that neither the cluster nor a fault sets
+     * is better than any real one.
+     */
     private static String unset(SetupValue value, Setup setup) {
         boolean perfect = value.key().equals("clock")
                 && setup.cluster().clocks().isEmpty()
@@ -201,9 +219,10 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
     }
 
     /**
-     * The line, shortened from its end until it fits. First go the timings that all variants share, then other shared
-     * values, then load and defaults. The main values, grown timeouts, the way in which clients read, and stated
-     * values in which variants differ stay even if the line is then too long.
+     * The line, shortened from its end until it fits. First go the timings that all variants share,
+     * then other shared values, then load and defaults. The main values, grown timeouts, the way in
+     * which clients read, and stated values in which variants differ stay even if the line is then
+     * too long.
      */
     public String text(Predicate<String> fits) {
         List<SetupValue> remaining = new ArrayList<>(values);

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 public final class ComparedSubject {
     private ComparedSubject() {}
 
-    /** The subject by which cards and knobs compare runs: the scenario's, or else the main variant's harm, or else a cost. */
+    /**
+     * The subject by which cards and knobs compare runs: the scenario's, or else the main variant's
+     * harm, or else a cost.
+     */
     public static Subject of(Report report) {
         RunSummary summary = report.summary();
         if (!summary.subject().is(Overall.OUTCOME)) {

@@ -53,7 +53,10 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
                         summary));
     }
 
-    /** Whether the wrong read only returned concurrent values. No single register explains that, but the store did what it was designed for. */
+    /**
+     * Whether the wrong read only returned concurrent values. No single register explains that, but
+     * the store did what it was designed for.
+     */
     private static boolean onlyKeptSiblings(Focus focus) {
         Operation wrong = focus.wrong();
         return focus.finding().subject().is(Promise.LINEARIZABLE)
@@ -62,7 +65,10 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
                 && focus.missed() == null;
     }
 
-    /** Whether the other variant avoids this failure. Adding a fault or dropping concurrent values is no cure. */
+    /**
+     * Whether the other variant avoids this failure. Adding a fault or dropping concurrent values
+     * is no cure.
+     */
     public boolean isCuredBy(Judged other) {
         return Subjects.status(other, broken) == Status.VALID
                 && !breaksOwnPromise(other)

@@ -32,7 +32,10 @@ public record Rivals(Judged failure, Judged cure, Subject subject) {
                         .map(cure -> new Rivals(failure.judged(), cure, failure.broken())));
     }
 
-    /** The main variant and another, if the question is about outages, elections or waiting transactions, and one does clearly better. */
+    /**
+     * The main variant and another, if the question is about outages, elections or waiting
+     * transactions, and one does clearly better.
+     */
     public static Stream<Rivals> ofCost(Report report) {
         RunSummary summary = report.summary();
         Subject compared = ComparedSubject.of(report);
@@ -56,7 +59,10 @@ public record Rivals(Judged failure, Judged cure, Subject subject) {
         return Stream.concat(named, report.variants().stream());
     }
 
-    /** Whether the cure costs clearly less. An outage that has not ended may be longer than any other, so it is no cure. */
+    /**
+     * Whether the cure costs clearly less. An outage that has not ended may be longer than any
+     * other, so it is no cure.
+     */
     private boolean isBetter() {
         return cost(failure) > cost(cure)
                 && cost(failure) >= Findings.CLEARLY_WORSE * cost(cure)
@@ -73,7 +79,10 @@ public record Rivals(Judged failure, Judged cure, Subject subject) {
                 .containsAll(Harm.of(cure).stream().filter(Harm::isGrave).toList());
     }
 
-    /** Whether both variants face the same faults. A change of members does not count: it is a decision, which a cure may omit. */
+    /**
+     * Whether both variants face the same faults. A change of members does not count: it is a
+     * decision, which a cure may omit.
+     */
     public boolean haveSameFaults() {
         return faults(failure).equals(faults(cure));
     }

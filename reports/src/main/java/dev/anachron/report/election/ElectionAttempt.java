@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One attempt of a Raft server to be elected, with the other servers' answers and the sentences that report it.
+ * One attempt of a Raft server to be elected, with the other servers' answers and the sentences
+ * that report it.
  *
  * @param preVote whether the candidate only asked who would vote for it, and got no majority
  * @param voters the others that gave the candidate their vote, or would have

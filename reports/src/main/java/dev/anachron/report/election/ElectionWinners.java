@@ -11,7 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Says in words who won each term, for a variant with forced elections. It looks at all attempts, since the last one usually loses a race. */
+/**
+ * Says in words who won each term, for a variant with forced elections. It looks at all attempts,
+ * since the last one usually loses a race.
+ */
 public final class ElectionWinners {
     private static final int CLAUSES_AT_MOST = 6;
 
@@ -69,7 +72,10 @@ public final class ElectionWinners {
                 : text();
     }
 
-    /** A clause for each of the last attempts, preceded by the overall result unless the attempts make it evident. */
+    /**
+     * A clause for each of the last attempts, preceded by the overall result unless the attempts
+     * make it evident.
+     */
     public List<String> withAttempts(int most) {
         boolean evident = attempts.size() == 1
                 || (attempts.size() <= most && attempts.stream().anyMatch(ElectionAttempt::won));
@@ -81,7 +87,10 @@ public final class ElectionWinners {
                 .toList();
     }
 
-    /** {@code c and P3 (in ‘early’) won, and nobody won in ‘f’}; empty if none of the variants forces an election. */
+    /**
+     * {@code c and P3 (in ‘early’) won, and nobody won in ‘f’}; empty if none of the variants
+     * forces an election.
+     */
     public static String ofEach(List<Judged> variants) {
         List<String> winners = new ArrayList<>();
         List<String> withoutWinner = new ArrayList<>();

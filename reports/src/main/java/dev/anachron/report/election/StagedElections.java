@@ -16,7 +16,10 @@ public final class StagedElections {
 
     private StagedElections() {}
 
-    /** Whether the file stages Raft's elections: it gives logs, or fires timeouts for more than to pick the leader of its script. */
+    /**
+     * Whether the file stages Raft's elections: it gives logs, or fires timeouts for more than to
+     * pick the leader of its script.
+     */
     public static boolean areStaged(Judged judged) {
         return areForced(judged) && (hasGivenLogs(judged) || !onlyPickLeaders(judged));
     }

@@ -23,8 +23,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Reconstructs the {@link ElectionAttempt}s of a Raft run. It follows each candidate's requests through the trace, to
- * the votes and refusals that they caused. An input is the number of the message or timer that a node was handling.
+ * Reconstructs the {@link ElectionAttempt}s of a Raft run. It follows each candidate's requests
+ * through the trace, to the votes and refusals that they caused. An input is the number of the
+ * message or timer that a node was handling.
  */
 final class VoteCounter {
     private final Dossier run;
@@ -139,7 +140,10 @@ final class VoteCounter {
         return Optional.ofNullable(tallies.get(key));
     }
 
-    /** The attempts in the order of time. A pre-vote that succeeded is left out, since its election follows. */
+    /**
+     * The attempts in the order of time. A pre-vote that succeeded is left out, since its election
+     * follows.
+     */
     List<ElectionAttempt> attempts() {
         return tallies.stream()
                 .filter(tally -> !(tally.isPreVote() && tally.won))

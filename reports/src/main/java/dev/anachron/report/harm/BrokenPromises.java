@@ -16,7 +16,10 @@ public final class BrokenPromises {
 
     private BrokenPromises() {}
 
-    /** The violated promises to name, gravest first. One is left out if a weaker one that it implies is violated too, unless it is always named. */
+    /**
+     * The violated promises to name, gravest first. One is left out if a weaker one that it implies
+     * is violated too, unless it is always named.
+     */
     public static List<Subject> named(Collection<Subject> violated) {
         List<Subject> all = violated.stream()
                 .filter(promise -> !promise.has(Trait.OF_REGISTERS)

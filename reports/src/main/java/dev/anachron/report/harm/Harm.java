@@ -28,7 +28,10 @@ import java.util.stream.Stream;
  */
 public record Harm(Subject subject) {
 
-    /** The promises and counts of errors that have a rank. A count precedes an equally grave promise. */
+    /**
+     * The promises and counts of errors that have a rank. A count precedes an equally grave
+     * promise.
+     */
     static final List<Subject> ORDER = Stream.<Subject>concat(
                     Measures.ALL.stream(), Arrays.stream(Promise.values()))
             .filter(subject -> subject.gravity() != Gravity.UNRANKED)
@@ -79,7 +82,10 @@ public record Harm(Subject subject) {
         return subject.brokenByEach().filter(promise -> isKept(judged, promise)).isEmpty();
     }
 
-    /** Whether clients claim names. Otherwise it is no error that two of them wrote an object which they found empty. */
+    /**
+     * Whether clients claim names. Otherwise it is no error that two of them wrote an object which
+     * they found empty.
+     */
     private static boolean claimsNames(Judged judged) {
         return judged.setup().clients().stream()
                         .anyMatch(client -> UsernameWorkload.KIND.equals(client.workload()))
@@ -87,7 +93,10 @@ public record Harm(Subject subject) {
                         .anyMatch(operation -> operation.command() instanceof Command.PutIfAbsent);
     }
 
-    /** Whether a reader may be told that no write was lost. A lost update is no lost write, but would sound like one. */
+    /**
+     * Whether a reader may be told that no write was lost. A lost update is no lost write, but
+     * would sound like one.
+     */
     public static boolean lostNothing(Judged judged) {
         return Findings.number(judged, Measures.LOST_WRITES) == 0
                 && !(Findings.number(judged, Measures.LOST_UPDATES) > 0)

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 public final class NamedHarms {
     private NamedHarms() {}
 
-    /** The harm that an answer may name: counted errors, the promises of the table, and last a long outage. */
+    /**
+     * The harm that an answer may name: counted errors, the promises of the table, and last a long
+     * outage.
+     */
     public static List<Subject> of(Judged judged) {
         return worthNaming(
                 Harm.of(judged).stream().map(Harm::subject).toList(),

@@ -6,7 +6,10 @@ import dev.anachron.report.violation.Focus;
 
 import java.util.Optional;
 
-/** Tells which finding of a variant is shown: the one that a report selected, or else the main violation. */
+/**
+ * Tells which finding of a variant is shown: the one that a report selected, or else the main
+ * violation.
+ */
 public final class ShownFinding {
     private ShownFinding() {}
 

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Orders the broken promises and exceeded limits of a run. The table lists the first one first, and {@code blame} examines it. */
+/**
+ * Orders the broken promises and exceeded limits of a run. The table lists the first one first, and
+ * {@code blame} examines it.
+ */
 public final class ViolationRanking {
     /** The reasons to put a violation first, the strongest first. */
     private enum Reason {

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Words the summary lines on a run's load: how many requests were offered and answered, the throughput, and the busiest processor and disk. */
+/**
+ * Words the summary lines on a run's load: how many requests were offered and answered, the
+ * throughput, and the busiest processor and disk.
+ */
 public final class LoadSummary {
     /** More clients, groups and regions than this are not listed one by one. */
     private static final int NAMES_AT_MOST = 30;
@@ -26,7 +29,10 @@ public final class LoadSummary {
                 + UnmeasuredTime.windowText(judged).map(time -> ", " + time).orElse("");
     }
 
-    /** Throughput and utilisation in one line; empty for a run without a workload, and for the first trials of a probe. */
+    /**
+     * Throughput and utilisation in one line; empty for a run without a workload, and for the first
+     * trials of a probe.
+     */
     public static Optional<String> load(Judged judged) {
         Dossier run = judged.dossier();
         if (run.isExcerpt()
@@ -44,7 +50,9 @@ public final class LoadSummary {
         return MeasureSentences.amount(measure, measure.measurement(run));
     }
 
-    /** The groups, the regions and the clients, or as many of these kinds as are few enough to list. */
+    /**
+     * The groups, the regions and the clients, or as many of these kinds as are few enough to list.
+     */
     public static List<String> names(Judged judged) {
         Setup setup = judged.setup();
         List<String> groups = List.copyOf(setup.measuring().groups().keySet());

@@ -20,10 +20,14 @@ import java.util.Optional;
  * Finds the longest outage of a run, which stories, cards and the titles of charts mention, and
  * decides whether it is long enough to report.
  *
- * @param atLeast whether the run or a step ended within an outage, which might have become the longest
+ * @param atLeast whether the run or a step ended within an outage, which might have become the
+ *     longest
  */
 public record LongestOutage(Outage outage, boolean atLeast) {
-    /** The longest outage of a run; empty if the store is not to blame: the client was stopped or queued for a lock. */
+    /**
+     * The longest outage of a run; empty if the store is not to blame: the client was stopped or
+     * queued for a lock.
+     */
     public static Optional<LongestOutage> of(Judged judged) {
         boolean atLeast = new UnavailableFor().isLowerBound(judged.dossier(), "");
         return Outages.longest(judged.dossier())
@@ -50,7 +54,10 @@ public record LongestOutage(Outage outage, boolean atLeast) {
                 new Measurement(SimTime.toMillis(time().nanos()), atLeast, FailureCount.NONE));
     }
 
-    /** Whether the longest outage took a second or half of the run, so that a good result must not hide it. */
+    /**
+     * Whether the longest outage took a second or half of the run, so that a good result must not
+     * hide it.
+     */
     public static boolean isLong(Judged judged) {
         long leastNanos = Math.min(SimTime.SECOND, judged.simulatedNanos() / 2);
         return of(judged).filter(outage -> outage.time().nanos() >= leastNanos).isPresent();
@@ -70,7 +77,10 @@ public record LongestOutage(Outage outage, boolean atLeast) {
                 .anyMatch(operation -> operation.ok() && operation.command().locks());
     }
 
-    /** Whether the outage ends with a step of its client. Its length is then no guess, and its story explains that step's wait. */
+    /**
+     * Whether the outage ends with a step of its client. Its length is then no guess, and its story
+     * explains that step's wait.
+     */
     private boolean endsWithStep(Judged judged) {
         return judged.dossier().byClient().getOrDefault(client(), List.of()).stream()
                 .anyMatch(operation ->
@@ -78,7 +88,10 @@ public record LongestOutage(Outage outage, boolean atLeast) {
                                 == time().toNanos());
     }
 
-    /** Whether the outage is the wait of a scripted step that got no answer, so that it might have lasted longer. */
+    /**
+     * Whether the outage is the wait of a scripted step that got no answer, so that it might have
+     * lasted longer.
+     */
     private boolean endsUnanswered(Judged judged) {
         return !OfferedLoad.showsOutages(judged)
                 && judged.dossier().byClient().getOrDefault(client(), List.of()).stream()

@@ -14,7 +14,9 @@ import java.util.Optional;
 public final class MeasureText {
     private MeasureText() {}
 
-    /** A measure as a text for readers, with a mark such as "at least"; a dash if it has no value. */
+    /**
+     * A measure as a text for readers, with a mark such as "at least"; a dash if it has no value.
+     */
     public static String of(Judged judged, Subject measure) {
         return ShownLatency.of(measure, judged.dossier())
                 .map(shown -> shown.isRefused() ? "refused" : shown.value().text())

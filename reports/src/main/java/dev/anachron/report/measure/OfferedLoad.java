@@ -9,7 +9,10 @@ import dev.anachron.subject.Subject;
 
 import java.util.stream.Stream;
 
-/** Decides whether a variant's table shows availability and outages. That depends on whether its clients have a workload, and on what its question asks. */
+/**
+ * Decides whether a variant's table shows availability and outages. That depends on whether its
+ * clients have a workload, and on what its question asks.
+ */
 public final class OfferedLoad {
     /** Longer scripts without notes are not shown. */
     public static final int SHORT_SCRIPT_AT_MOST = 20;
@@ -25,14 +28,20 @@ public final class OfferedLoad {
         return !setup.script().isEmpty() && setup.script().size() <= SHORT_SCRIPT_AT_MOST;
     }
 
-    /** A share of the time says little about a few scripted steps, so it is shown only to those who ask for it. */
+    /**
+     * A share of the time says little about a few scripted steps, so it is shown only to those who
+     * ask for it.
+     */
     public static boolean showsAvailability(Judged judged) {
         return !hasShortScript(judged.setup())
                 || hasWorkload(judged)
                 || asked(judged).anyMatch(Measures.AVAILABILITY::equals);
     }
 
-    /** The length of an outage is a guess between a few scripted steps, so it too is shown only to those who ask for it. */
+    /**
+     * The length of an outage is a guess between a few scripted steps, so it too is shown only to
+     * those who ask for it.
+     */
     public static boolean showsOutages(Judged judged) {
         return showsAvailability(judged) || asksAboutAvailability(judged);
     }

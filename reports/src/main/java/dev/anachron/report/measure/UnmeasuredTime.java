@@ -17,7 +17,10 @@ import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the faults and outages that the numbers leave out, since they lie outside the measuring window. A strike is the time in which a fault was active. */
+/**
+ * Finds the faults and outages that the numbers leave out, since they lie outside the measuring
+ * window. A strike is the time in which a fault was active.
+ */
 public final class UnmeasuredTime {
     private UnmeasuredTime() {}
 
@@ -31,7 +34,10 @@ public final class UnmeasuredTime {
                 : Optional.empty();
     }
 
-    /** {@code (measured only from 2 s to 10 s)} after a space, if the window hides something of this measure; mostly empty. */
+    /**
+     * {@code (measured only from 2 s to 10 s)} after a space, if the window hides something of this
+     * measure; mostly empty.
+     */
     public static String suffix(Judged judged, Subject measure) {
         boolean ofLeaders = measure.whole().is(Measures.LEADER_CHANGES);
         return windowText(judged)
@@ -48,7 +54,10 @@ public final class UnmeasuredTime {
                 .orElse("");
     }
 
-    /** Whether most of a fault came before the first leader, with which measuring began, and at least half a second of it. */
+    /**
+     * Whether most of a fault came before the first leader, with which measuring began, and at
+     * least half a second of it.
+     */
     public static boolean hasEarlyFault(Judged judged) {
         return earlyFault(judged).isPresent();
     }
@@ -102,7 +111,9 @@ public final class UnmeasuredTime {
                 });
     }
 
-    /** Whether a leader other than the first was elected after the strike, but outside the window. */
+    /**
+     * Whether a leader other than the first was elected after the strike, but outside the window.
+     */
     private static boolean hidesElection(Span<FaultChanged> strike, Judged judged) {
         return judged.dossier().parts().stream()
                 .flatMap(part -> part.timeline().leaderships().stream().skip(1))
@@ -110,7 +121,10 @@ public final class UnmeasuredTime {
                         && !window(judged).contains(led.fromNanos()));
     }
 
-    /** The strikes outside the window that had an effect. A timeout only chooses the leader, and a hindered election is measured. */
+    /**
+     * The strikes outside the window that had an effect. A timeout only chooses the leader, and a
+     * hindered election is measured.
+     */
     private static Stream<Span<FaultChanged>> unmeasuredStrikes(Judged judged) {
         return judged.timeline().faults().stream()
                 .filter(strike -> !(judged.dossier().load().warmUp().hindered()

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One message of the trace, with its fate. A copy that the network made is an arrow of its own.
  *
- * @param end the event of its delivery or loss; null if it was still under way at the end of the run
+ * @param end the event of its delivery or loss; null if it was still under way at the end of the
+ *     run
  * @param label the arrow's short text; empty until a diagram has chosen it
  */
 public record Arrow(Sent sent, @Nullable TraceEvent end, String label) {

@@ -11,7 +11,10 @@ import dev.anachron.spi.Response;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Words additions to a request's arrow labels: the version that a read demanded, or what a writer had read. Each is empty unless it decided the result. */
+/**
+ * Words additions to a request's arrow labels: the version that a read demanded, or what a writer
+ * had read. Each is empty unless it decided the result.
+ */
 public record Carried(MessageDiagram diagram) {
     /** {@code , at least v4} or {@code , had read "D2"}. */
     public String by(Operation request) {
@@ -20,7 +23,10 @@ public record Carried(MessageDiagram diagram) {
                 : text(", at least v", demandedVersion(request));
     }
 
-    /** {@code , v4} for the label of an answer, if the request demanded a version or a read of the same client demands this one. */
+    /**
+     * {@code , v4} for the label of an answer, if the request demanded a version or a read of the
+     * same client demands this one.
+     */
     public String back(Operation request) {
         Version got = request.isRead() ? request.position() : request.version();
         boolean passedOn = diagram.requests().stream()
@@ -29,7 +35,10 @@ public record Carried(MessageDiagram diagram) {
         return passedOn || !demandedVersion(request).equals(Version.NONE) ? text(", v", got) : "";
     }
 
-    /** The least version that a read asked for, but only if a replica refused the read or kept it waiting. */
+    /**
+     * The least version that a read asked for, but only if a replica refused the read or kept it
+     * waiting.
+     */
     private Version demandedVersion(Operation request) {
         boolean decides = LaneNotes.isSlow(request)
                 || sent(request, Response.class)
@@ -42,7 +51,10 @@ public record Carried(MessageDiagram diagram) {
                 .orElse(Version.NONE);
     }
 
-    /** Whether the diagram has another write of the same object, and contexts that decide whether the two are concurrent. */
+    /**
+     * Whether the diagram has another write of the same object, and contexts that decide whether
+     * the two are concurrent.
+     */
     private boolean isContested(Operation request) {
         return request.command() instanceof Command.Write write
                 && diagram.requests().stream()

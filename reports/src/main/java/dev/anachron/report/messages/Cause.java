@@ -8,7 +8,10 @@ import dev.anachron.trace.RoleSpan;
 import java.util.List;
 import java.util.Optional;
 
-/** The thing whose messages a space-time diagram shows: a request, an election, or just a moment or the first messages of a run. */
+/**
+ * The thing whose messages a space-time diagram shows: a request, an election, or just a moment or
+ * the first messages of a run.
+ */
 public sealed interface Cause {
     long fromNanos();
 
@@ -60,9 +63,12 @@ public sealed interface Cause {
 
     /** The election that is under way at this time, or else the next one. */
     static Optional<OfElection> election(Judged judged, long atNanos) {
-        List<RoleSpan> attempts =
-                judged.timeline().roles().stream().filter(role -> role.role().stands()).toList();
-        return attempts.stream().filter(span -> span.toNanos() > atNanos).findFirst()
+        List<RoleSpan> attempts = judged.timeline().roles().stream()
+                .filter(role -> role.role().stands())
+                .toList();
+        return attempts.stream()
+                .filter(span -> span.toNanos() > atNanos)
+                .findFirst()
                 .map(first -> new OfElection(attempts.stream()
                         .filter(span -> span.role().equals(first.role())
                                 && span.fromNanos() >= first.fromNanos()

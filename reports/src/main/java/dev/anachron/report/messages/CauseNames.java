@@ -9,11 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds what a name such as {@code ann 1s} means in a run, and the name for a request or an election. */
+/**
+ * Finds what a name such as {@code ann 1s} means in a run, and the name for a request or an
+ * election.
+ */
 public final class CauseNames {
     private CauseNames() {}
 
-    /** The request or election that a name means. Of several requests under way, the latest counts, so that each can be named by its start. */
+    /**
+     * The request or election that a name means. Of several requests under way, the latest counts,
+     * so that each can be named by its start.
+     */
     public static Optional<Cause> find(Judged judged, Name name) {
         long at = name.atNanos();
         List<Operation> ofClient = requests(judged, name.who());
@@ -24,7 +30,9 @@ public final class CauseNames {
                 .filter(operation -> operation.invokedNanos() == at
                         || (operation.invokedNanos() < at && at < operation.returnedNanos()))
                 .reduce((earlier, later) -> later)
-                .or(() -> ofClient.stream().filter(operation -> operation.invokedNanos() > at).findFirst())
+                .or(() -> ofClient.stream()
+                        .filter(operation -> operation.invokedNanos() > at)
+                        .findFirst())
                 .map(Cause.OfRequest::new);
     }
 

@@ -28,9 +28,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the messages that belong to a request or an election (a {@link Cause}), for a space-time diagram. It starts
- * from seeds, such as the client's own messages and the chain of messages that led to the answer, and adds all that
- * these caused. Messages that the author asks for ({@code wanted}) count even if a timer sent them.
+ * Finds the messages that belong to a request or an election (a {@link Cause}), for a space-time
+ * diagram. It starts from seeds, such as the client's own messages and the chain of messages that
+ * led to the answer, and adds all that these caused. Messages that the author asks for
+ * ({@code wanted}) count even if a timer sent them.
  */
 record Exchanges(
         MessageLog log,
@@ -110,7 +111,10 @@ record Exchanges(
                         || !isBetweenNodes(arrow));
     }
 
-    /** What the asked nodes sent by a timer: the round that decided, and the wanted messages that say something new. */
+    /**
+     * What the asked nodes sent by a timer: the round that decided, and the wanted messages that
+     * say something new.
+     */
     private List<Arrow> laterRounds(List<Arrow> seeds, List<Arrow> chain, Stream<Arrow> meanwhile) {
         Set<List<Object>> seenLabels = new LinkedHashSet<>();
         return meanwhile
@@ -196,7 +200,10 @@ record Exchanges(
         return chain;
     }
 
-    /** If a node got the request and sent nothing because of it, the messages that it lost meanwhile show why. */
+    /**
+     * If a node got the request and sent nothing because of it, the messages that it lost meanwhile
+     * show why.
+     */
     private List<Arrow> lostBySilentNodes(NodeId client, List<Arrow> seeds, List<Arrow> meanwhile) {
         Map<List<NodeId>, Arrow> byLink = new LinkedHashMap<>();
         for (Arrow asked : seeds) {
@@ -214,7 +221,10 @@ record Exchanges(
         return List.copyOf(byLink.values());
     }
 
-    /** The first message that brought a write to each node that its own messages had missed: by gossip, a hint or a later batch. */
+    /**
+     * The first message that brought a write to each node that its own messages had missed: by
+     * gossip, a hint or a later batch.
+     */
     private Stream<Arrow> lateCopies(Exchange exchange, long untilNanos) {
         Operation write =
                 exchange.request().filter(operation -> !operation.isRead()).orElse(null);
@@ -240,7 +250,10 @@ record Exchanges(
                         && stored.version().equals(version));
     }
 
-    /** Whether a client's request caused the message directly. Such a message may also carry the entries of earlier requests. */
+    /**
+     * Whether a client's request caused the message directly. Such a message may also carry the
+     * entries of earlier requests.
+     */
     private boolean followsRequest(Arrow arrow) {
         Arrow cause = log.handledAs(arrow.cause());
         return cause != null && cause.isRequest();

@@ -16,11 +16,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Names the quorum behind an answer or a deciding vote in a space-time diagram, as in "confirmed by n2 and n4", unless the quorum's arrows are drawn. */
+/**
+ * Names the quorum behind an answer or a deciding vote in a space-time diagram, as in "confirmed by
+ * n2 and n4", unless the quorum's arrows are drawn.
+ */
 public record HiddenQuorums(MessageDiagram diagram) {
     private static final int NAMED_AT_MOST = 4;
 
-    /** {@code confirmed by n2 and n4} for an answer, {@code also from n3} for the deciding vote, or nothing. */
+    /**
+     * {@code confirmed by n2 and n4} for an answer, {@code also from n3} for the deciding vote, or
+     * nothing.
+     */
     public String behind(Arrow arrow, Exchange exchange) {
         Operation request = exchange.request().filter(Operation::ok).orElse(null);
         if (request == null || !exchange.isDecisive(arrow) || diagram.isNode(arrow.to())) {
@@ -44,7 +50,10 @@ public record HiddenQuorums(MessageDiagram diagram) {
                 : named("read from ", heard);
     }
 
-    /** The messages that the sender of an answer had got for the request. Each names the request, repeats the deciding message, or confirms a copy. */
+    /**
+     * The messages that the sender of an answer had got for the request. Each names the request,
+     * repeats the deciding message, or confirms a copy.
+     */
     private List<Arrow> replies(Arrow answer, Operation request, Exchange exchange) {
         DescriptionParts.Request name = Exchanges.name(request, exchange.arrows());
         Predicate<Arrow> namesRequest = arrow -> Exchanges.names(arrow).contains(name);
@@ -57,7 +66,9 @@ public record HiddenQuorums(MessageDiagram diagram) {
                 .filter(arrow -> learners.find(Kind.NO_VOTE, arrow.from(), arrow.sentNanos())
                         .isEmpty())
                 .toList();
-        String deciding = incoming.reversed().stream().filter(exchange::isDecisive).findFirst()
+        String deciding = incoming.reversed().stream()
+                .filter(exchange::isDecisive)
+                .findFirst()
                 .filter(namesRequest.or(arrow -> Exchanges.names(arrow).isEmpty()))
                 .map(arrow -> arrow.message().text())
                 .orElse("");
@@ -90,7 +101,10 @@ public record HiddenQuorums(MessageDiagram diagram) {
         return List.of();
     }
 
-    /** If a vote made a leader, the earlier votes for that leader. They have the same answer and the same first field, which is the epoch. */
+    /**
+     * If a vote made a leader, the earlier votes for that leader. They have the same answer and the
+     * same first field, which is the epoch.
+     */
     private List<Arrow> otherVotes(Arrow vote) {
         Function<Arrow, List<?>> voteContent = arrow -> List.of(
                 arrow.message().gist(),
@@ -104,7 +118,10 @@ public record HiddenQuorums(MessageDiagram diagram) {
                         .toList();
     }
 
-    /** What nodes sent from a moment on, in the order in which the given node handled it, up to an input. */
+    /**
+     * What nodes sent from a moment on, in the order in which the given node handled it, up to an
+     * input.
+     */
     private Stream<Arrow> received(NodeId node, long fromNanos, int input) {
         return diagram.log()
                 .sentBetween(fromNanos, SimTime.NEVER)
@@ -113,7 +130,10 @@ public record HiddenQuorums(MessageDiagram diagram) {
                 .sorted(Comparator.comparingInt(Arrow::input));
     }
 
-    /** The senders of the messages that have the type of {@code like}; none if the diagram draws such a message of each sender. */
+    /**
+     * The senders of the messages that have the type of {@code like}; none if the diagram draws
+     * such a message of each sender.
+     */
     private List<NodeId> undrawnSenders(List<Arrow> among, Arrow like) {
         List<NodeId> senders =
                 ofSameType(among, like).map(Arrow::from).distinct().sorted().toList();
@@ -130,7 +150,10 @@ public record HiddenQuorums(MessageDiagram diagram) {
         return nodes.isEmpty() ? "" : words + NodeId.list(nodes);
     }
 
-    /** Whether the last reply only told its receiver that a value is chosen, and was no part of a quorum. */
+    /**
+     * Whether the last reply only told its receiver that a value is chosen, and was no part of a
+     * quorum.
+     */
     private boolean isAnnouncement(List<Arrow> replies) {
         Arrow last = replies.getLast();
         for (Noted chosen : diagram.judged().trace().events().noted(Fact.Chosen.class)) {

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds the notes for the lanes of a space-time diagram: why a node refused or waited, its long disk flushes, and the times of its logical clock. */
+/**
+ * Finds the notes for the lanes of a space-time diagram: why a node refused or waited, its long
+ * disk flushes, and the times of its logical clock.
+ */
 public final class LaneNotes {
     private static final int REASONS_AT_MOST = 3;
 
@@ -36,7 +39,10 @@ public final class LaneNotes {
         this.log = diagram.log();
     }
 
-    /** The protocol's own reasons in the order of time, grouped by their words. Refusals come before other rules if there are too many. */
+    /**
+     * The protocol's own reasons in the order of time, grouped by their words. Refusals come before
+     * other rules if there are too many.
+     */
     public List<List<Reason>> reasons() {
         Set<Integer> inputs = new TreeSet<>();
         diagram.arrows().forEach(arrow -> inputs.addAll(List.of(arrow.input(), arrow.cause())));

@@ -6,7 +6,10 @@ import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 
-/** How a party is doing, in every picture with lanes. A stopped node counts as stopped, even if it leads. */
+/**
+ * How a party is doing, in every picture with lanes. A stopped node counts as stopped, even if it
+ * leads.
+ */
 public enum NodeStatus {
     DOWN("down"),
     PAUSED("paused"),

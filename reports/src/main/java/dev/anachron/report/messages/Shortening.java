@@ -4,7 +4,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Shortens a text visibly. It keeps the beginning, and the end or the place where it differs from similar texts. */
+/**
+ * Shortens a text visibly. It keeps the beginning, and the end or the place where it differs from
+ * similar texts.
+ */
 public final class Shortening {
     private Shortening() {}
 
@@ -12,7 +15,9 @@ public final class Shortening {
         return cut(List.of(), text, letters);
     }
 
-    /** Shortens a text, and takes more letters if it would otherwise look like one of the others. */
+    /**
+     * Shortens a text, and takes more letters if it would otherwise look like one of the others.
+     */
     public static String among(Collection<String> others, String text, int letters) {
         String label = cut(others, text, letters);
         boolean alike = !label.equals(text)
@@ -53,7 +58,10 @@ public final class Shortening {
                 + (tailEnd < text.length() ? "…" : "");
     }
 
-    /** Moves a cut to the left until it neither follows a digit, where a number would seem to go on, nor splits a surrogate pair. */
+    /**
+     * Moves a cut to the left until it neither follows a digit, where a number would seem to go on,
+     * nor splits a surrogate pair.
+     */
     private static int boundary(String text, int at) {
         boolean inside = at > 0
                 && at < text.length()

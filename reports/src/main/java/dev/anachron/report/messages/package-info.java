@@ -1,4 +1,6 @@
-/** The messages that belong to some requests or to an election, as values for a space-time diagram. */
+/**
+ * The messages that belong to some requests or to an election, as values for a space-time diagram.
+ */
 @NullMarked
 package dev.anachron.report.messages;
 

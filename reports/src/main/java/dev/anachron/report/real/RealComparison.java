@@ -23,7 +23,10 @@ import java.util.stream.Stream;
  */
 public record RealComparison(
         Scenario scenario, String version, String command, List<Variant> variants) {
-    /** A real median agrees if it is within this factor of the simulated one, or inside the range of the seeds. */
+    /**
+     * A real median agrees if it is within this factor of the simulated one, or inside the range of
+     * the seeds.
+     */
     public static final double FACTOR = 1.5;
 
     /**
@@ -102,7 +105,10 @@ public record RealComparison(
 
     /** An expectation with its result in each real run that can decide it. */
     public record Expected(Expectation expectation, List<Judged.Met> results) {
-        /** Whether a real run missed the expectation. A few runs cannot refute what is expected for some seeds only. */
+        /**
+         * Whether a real run missed the expectation. A few runs cannot refute what is expected for
+         * some seeds only.
+         */
         public boolean isRefuted() {
             return expectation.sense() == Expectation.Sense.ALWAYS
                     && results.stream().anyMatch(met -> !met.met());
@@ -180,7 +186,10 @@ public record RealComparison(
                     .toList();
         }
 
-        /** The names of the promises, transactions and numbers on which the sides disagree, without latencies. */
+        /**
+         * The names of the promises, transactions and numbers on which the sides disagree, without
+         * latencies.
+         */
         public List<String> disagreements() {
             return Stream.of(
                             promises().stream()

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  *
  * @param numbers the numbers that could be measured; infinite for something that never happened
  * @param script the transactions of a script, by their names; empty for other runs
- * @param faultMissed whether a fault found no target, such as a leader, or waited in vain for its event
+ * @param faultMissed whether a fault found no target, such as a leader, or waited in vain for its
+ *     event
  */
 public record RunSample(
         Map<Subject, Verdict.Status> verdicts,

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether a committed transaction stopped at a condition, and puts its reads and writes into words for the steps of a script. */
+/**
+ * Finds out whether a committed transaction stopped at a condition, and puts its reads and writes
+ * into words for the steps of a script.
+ */
 public final class Effects {
     private Effects() {}
 
@@ -23,7 +26,10 @@ public final class Effects {
         return operation.ok() && !stopped && !(value instanceof Value.Flag flag && !flag.truth());
     }
 
-    /** The end of a sentence about the transaction, such as {@code : it read x=1.} Only a full stop if it just wrote as asked. */
+    /**
+     * The end of a sentence about the transaction, such as {@code : it read x=1.} Only a full stop
+     * if it just wrote as asked.
+     */
     static String of(List<Statement> asked, List<Action> done) {
         List<String> parts = new ArrayList<>();
         String verb = "";
@@ -45,7 +51,9 @@ public final class Effects {
         return ": it " + Enumerations.all(parts) + ".";
     }
 
-    /** The condition that was not met: no later statement was done. Null if all conditions were met. */
+    /**
+     * The condition that was not met: no later statement was done. Null if all conditions were met.
+     */
     private static @Nullable Statement stoppedAt(List<Statement> asked, List<Action> done) {
         Statement condition = null;
         int next = 0;

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the messages that a client sent and received during an operation (a step). It serves many steps, so that the trace is not read for each. */
+/**
+ * Finds the messages that a client sent and received during an operation (a step). It serves many
+ * steps, so that the trace is not read for each.
+ */
 final class StepMessages {
     private final Trace trace;
     private final Set<NodeId> clients;
@@ -42,7 +45,10 @@ final class StepMessages {
         this.untilNanos = steps.stream().mapToLong(this::endNanos).max().orElse(0);
     }
 
-    /** The requests of the clients during a step, and the replies in which a node says that it lags behind. */
+    /**
+     * The requests of the clients during a step, and the replies in which a node says that it lags
+     * behind.
+     */
     List<Sent> attemptsDuring(Operation step) {
         if (attempts == null) {
             attempts = trace.of(Sent.class)
@@ -62,7 +68,9 @@ final class StepMessages {
         return step.returnedNanos() == SimTime.NEVER ? trace.endNanos() : step.returnedNanos();
     }
 
-    /** The requests that a step's client sent during the step, and the refusals that the client got. */
+    /**
+     * The requests that a step's client sent during the step, and the refusals that the client got.
+     */
     List<TraceEvent> attemptsAndRefusals(Operation step) {
         if (exchanged == null) {
             Map<NodeId, List<TraceEvent>> byClient = new LinkedHashMap<>();

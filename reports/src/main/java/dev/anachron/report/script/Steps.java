@@ -104,7 +104,10 @@ public final class Steps {
                 .toList();
     }
 
-    /** Clauses on the last step, on the first other one that failed, and on the slowest other one if it was long overdue. */
+    /**
+     * Clauses on the last step, on the first other one that failed, and on the slowest other one if
+     * it was long overdue.
+     */
     public static List<String> outcomes(Judged judged) {
         Dossier run = judged.dossier();
         List<Operation> steps = operations(judged);
@@ -171,7 +174,10 @@ public final class Steps {
         return "was acknowledged after " + length;
     }
 
-    /** The end of a request that did not succeed, in a word or two: {@code refused} or {@code no answer}. */
+    /**
+     * The end of a request that did not succeed, in a word or two: {@code refused} or
+     * {@code no answer}.
+     */
     public static String failure(Operation request, Dossier run) {
         return failure(request, run, new StepMessages(List.of(request), run.trace()));
     }
@@ -235,7 +241,10 @@ public final class Steps {
         return !captions(judged).isEmpty() || !new Stories(judged).chronicle().isEmpty();
     }
 
-    /** Lists all steps in order of time. Without notes there are none if the script is long or clients have workloads, too. */
+    /**
+     * Lists all steps in order of time. Without notes there are none if the script is long or
+     * clients have workloads, too.
+     */
     public static List<StepResult> of(Judged judged) {
         return of(judged, new Stories(judged).chronicle());
     }
@@ -276,8 +285,8 @@ public final class Steps {
     }
 
     /**
-     * The sentences of a story with the steps between them, in order of time. The result of an operation that the story
-     * is about is left out, since the story has it.
+     * The sentences of a story with the steps between them, in order of time. The result of an
+     * operation that the story is about is left out, since the story has it.
      */
     public static List<StepResult> among(List<StepResult> story, Judged judged) {
         // The story of a violation has the steps of the chronicle that matter; the others would
@@ -340,14 +349,20 @@ public final class Steps {
         return Collections.unmodifiableMap(found);
     }
 
-    /** The key by which operations are matched with steps. It leaves out the arguments, since a lock's token is not known in advance. */
+    /**
+     * The key by which operations are matched with steps. It leaves out the arguments, since a
+     * lock's token is not known in advance.
+     */
     private record Similar(NodeId client, String function, String key) {
         Similar(NodeId client, Command command) {
             this(client, command.function(), command.key());
         }
     }
 
-    /** Removes the first operation that fits a step, and those that began too early for it and all later steps. */
+    /**
+     * Removes the first operation that fits a step, and those that began too early for it and all
+     * later steps.
+     */
     private static Optional<Operation> takeMatching(
             ScriptStep step, Map<Similar, Deque<Operation>> unmatched) {
         Iterator<Operation> similar = unmatched
@@ -365,7 +380,10 @@ public final class Steps {
         return Optional.empty();
     }
 
-    /** Whether a command is the planned one. Commands under a lock get their token only when they are sent. */
+    /**
+     * Whether a command is the planned one. Commands under a lock get their token only when they
+     * are sent.
+     */
     private static boolean isPlanned(Command planned, Command asked) {
         boolean locked =
                 planned.locks() || (planned instanceof Command.Write write && write.fenced());
@@ -414,7 +432,10 @@ public final class Steps {
                 : " It had not been granted the lock.";
     }
 
-    /** A sentence after a space if another node answered than the one that the client asked first; otherwise empty. */
+    /**
+     * A sentence after a space if another node answered than the one that the client asked first;
+     * otherwise empty.
+     */
     public static String detour(Operation step, Dossier run) {
         return detour(step, run, true, new StepMessages(List.of(step), run.trace()));
     }

@@ -4,7 +4,10 @@ import dev.anachron.base.Digits;
 
 import java.util.List;
 
-/** A reason why a search over many runs is undecided although it found no failure, such as too few decided runs. */
+/**
+ * A reason why a search over many runs is undecided although it found no failure, such as too few
+ * decided runs.
+ */
 public sealed interface Doubt {
     /** The reason as a clause, such as "no run was a real test". */
     default String text() {

@@ -2,7 +2,9 @@ package dev.anachron.report.search;
 
 import java.util.List;
 
-/** The answer of many runs, which decides the exit code. A later constant outweighs an earlier one. */
+/**
+ * The answer of many runs, which decides the exit code. A later constant outweighs an earlier one.
+ */
 public enum SearchOutcome {
     MET,
     UNDECIDED,

@@ -43,7 +43,9 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
         return sentences(rerun -> !many || helps(rerun), RESULTS_AT_MOST);
     }
 
-    /** One sentence: on the best rerun if any was better than this run, and otherwise on the first. */
+    /**
+     * One sentence: on the best rerun if any was better than this run, and otherwise on the first.
+     */
     public String mostTelling() {
         return reruns().filter(this::helps)
                 .min(ORDER.thenComparingDouble(rerun -> cost(rerun.result().value())))
@@ -52,7 +54,9 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
                 .orElseGet(() -> sentences(rerun -> true, 1));
     }
 
-    /** Whether an answer may name a fault of this type as the cause: no other run contradicts that. */
+    /**
+     * Whether an answer may name a fault of this type as the cause: no other run contradicts that.
+     */
     public boolean mayBlame(FaultType type) {
 
         // Each of two faults may suffice, so that only the run without both is better.
@@ -60,7 +64,10 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
                 || helpfulWithoutOnly(type).anyMatch(rerun -> rerun.clocks().isEmpty());
     }
 
-    /** Whether the reruns allow a node's wrong clock as the cause, whether the set-up or a fault made it wrong. */
+    /**
+     * Whether the reruns allow a node's wrong clock as the cause, whether the set-up or a fault
+     * made it wrong.
+     */
     public boolean mayBlameClock(NodeId node) {
 
         return mayBlame(FaultType.CLOCK)
@@ -152,7 +159,10 @@ public record RerunSentences(Judged judged, Judged.Finding finding) {
                 : String.join(", or without ", names);
     }
 
-    /** The name of a fault. Faults of one type and moment are told apart by their labels, and a hold says what it held. */
+    /**
+     * The name of a fault. Faults of one type and moment are told apart by their labels, and a hold
+     * says what it held.
+     */
     private String name(FaultChanged strike) {
         FaultType type = strike.description().type();
         boolean ambiguous = reruns().flatMap(rerun -> rerun.faults().stream())

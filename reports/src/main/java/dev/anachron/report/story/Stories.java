@@ -33,7 +33,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Chooses which findings of a variant get a story, the step-by-step explanation of how they came about, and provides each story as claims and as sentences. */
+/**
+ * Chooses which findings of a variant get a story, the step-by-step explanation of how they came
+ * about, and provides each story as claims and as sentences.
+ */
 public record Stories(Judged judged) {
     /** The promises whose violations clients can see. These always have a story. */
     private static final List<Subject> EXPLAINED = List.of(
@@ -43,7 +46,10 @@ public record Stories(Judged judged) {
             Promise.MUTUAL_EXCLUSION,
             Promise.NO_EXCEPTIONS);
 
-    /** The stories that were found so far, since answer, picture and transcript all ask for the same ones. */
+    /**
+     * The stories that were found so far, since answer, picture and transcript all ask for the same
+     * ones.
+     */
     private static final Question<Map<Verdict, List<Claim>>> STORIES =
             run -> new ConcurrentHashMap<>();
 
@@ -58,7 +64,9 @@ public record Stories(Judged judged) {
                 : told;
     }
 
-    /** Whether a transcript explains the finding. This includes a promise that the variant is about. */
+    /**
+     * Whether a transcript explains the finding. This includes a promise that the variant is about.
+     */
     public boolean explains(Finding finding) {
         return finding.verdict().status() == Verdict.Status.INVALID
                 && (EXPLAINED.contains(finding.subject())
@@ -67,7 +75,10 @@ public record Stories(Judged judged) {
                         || IsolationChecker.judges(judged.history()));
     }
 
-    /** Lists the {@link Limits#brokenIn} with a story. An expected number has none if a broken promise explains the run. */
+    /**
+     * Lists the {@link Limits#brokenIn} with a story. An expected number has none if a broken
+     * promise explains the run.
+     */
     public List<Finding> unanswered() {
         boolean told = judged.findings().stream().anyMatch(this::explains);
         // A variant that fails tells all these stories, so the story behind its answer must be
@@ -107,7 +118,9 @@ public record Stories(Judged judged) {
 
     /** A number as a finding, whether or not it exceeds a limit; empty if it has no story. */
     public Optional<Finding> explainedNumber(Subject subject) {
-        return Limits.brokenIn(judged).stream().filter(limit -> limit.subject().equals(subject)).findFirst()
+        return Limits.brokenIn(judged).stream()
+                .filter(limit -> limit.subject().equals(subject))
+                .findFirst()
                 .or(() -> subject instanceof Measure measure
                         ? Limits.broken(judged, zeroLimit(measure))
                         : Optional.empty())
@@ -130,14 +143,18 @@ public record Stories(Judged judged) {
                 : Optional.empty();
     }
 
-    /** The story of the finding, step by step, and then the results of other runs; empty if there is nothing to tell. */
+    /**
+     * The story of the finding, step by step, and then the results of other runs; empty if there is
+     * nothing to tell.
+     */
     public List<Verdict.Evidence> steps(Finding finding) {
         List<Verdict.Evidence> steps = new Narrator(judged.dossier()).sentences(claims(finding));
         String reruns = steps.isEmpty() ? "" : new RerunSentences(judged, finding).all();
         if (reruns.isEmpty()) {
             return steps;
         }
-        long lastNanos = steps.stream().mapToLong(Verdict.Evidence::atNanos).max().orElse(0);
+        long lastNanos =
+                steps.stream().mapToLong(Verdict.Evidence::atNanos).max().orElse(0);
         Verdict.Evidence last =
                 new Verdict.Evidence(Verdict.Evidence.OTHER_RUNS, lastNanos, reruns);
         return Stream.concat(steps.stream(), Stream.of(last)).toList();
@@ -149,7 +166,10 @@ public record Stories(Judged judged) {
         return steps.isEmpty() ? finding.verdict().evidence() : steps;
     }
 
-    /** The events of a coordination service's clients, or of logical clocks, as sentences; empty for other runs, and if a finding's story has them. */
+    /**
+     * The events of a coordination service's clients, or of logical clocks, as sentences; empty for
+     * other runs, and if a finding's story has them.
+     */
     public List<Verdict.Evidence> chronicle() {
         if (explained().stream()
                 .anyMatch(finding -> Explanation.isAboutSessions(

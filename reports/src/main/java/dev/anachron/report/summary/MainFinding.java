@@ -46,7 +46,10 @@ record MainFinding(Judged judged, Subject subject, Told told) {
                 && !subject.countsErrors();
     }
 
-    /** The cost that {@code about} names. Requests without an answer have no latency to explain, so their outage is told. */
+    /**
+     * The cost that {@code about} names. Requests without an answer have no latency to explain, so
+     * their outage is told.
+     */
     Optional<Finding> askedCost() {
         if (!asksForCost()) {
             return Optional.empty();
@@ -106,7 +109,10 @@ record MainFinding(Judged judged, Subject subject, Told told) {
                 : findingOfCount(errors.size());
     }
 
-    /** A replacement for a finding that cannot explain the subject. Surplus additions need a story of a repeated request, and staleness is not explained by a read of concurrent values. */
+    /**
+     * A replacement for a finding that cannot explain the subject. Surplus additions need a story
+     * of a repeated request, and staleness is not explained by a read of concurrent values.
+     */
     private Optional<Finding> replacement(Finding first) {
         if (subject.is(Measures.SURPLUS_ADDITIONS)) {
             return Stream.concat(Stream.of(first), ViolationRanking.of(judged, subject).stream())
@@ -130,8 +136,9 @@ record MainFinding(Judged judged, Subject subject, Told told) {
     }
 
     /**
-     * The verdict on linearizability proves the first stale read. This returns the stalest read instead if a fault
-     * struck between the two, or if only the stalest read's story involves a fault.
+     * The verdict on linearizability proves the first stale read. This returns the stalest read
+     * instead if a fault struck between the two, or if only the stalest read's story involves a
+     * fault.
      */
     private Finding preferringFault(Finding first) {
         if (!first.subject().is(Promise.LINEARIZABLE)
@@ -155,7 +162,10 @@ record MainFinding(Judged judged, Subject subject, Told told) {
                 : first;
     }
 
-    /** Whether the finding is a stale read that nobody asked about, and that came before every fault. */
+    /**
+     * Whether the finding is a stale read that nobody asked about, and that came before every
+     * fault.
+     */
     private boolean isOrdinaryLag(Finding finding) {
         return told.about().is(Subject.NONE)
                 && told.answer().isEmpty()
@@ -174,7 +184,10 @@ record MainFinding(Judged judged, Subject subject, Told told) {
                 || story.has(EventClaim.Unaware.class);
     }
 
-    /** A violation that concerns one of the counted errors explains them better than their count does. */
+    /**
+     * A violation that concerns one of the counted errors explains them better than their count
+     * does.
+     */
     private boolean explains(Finding violation, Set<Integer> errors) {
         return judged.findings().contains(violation)
                 && (violation.subject().equals(subject.toldBy())
@@ -196,14 +209,20 @@ record MainFinding(Judged judged, Subject subject, Told told) {
                         subject, subject.label(), verdict.with(new Violation.Exceeded(subject))));
     }
 
-    /** Whether a variant that avoids the question's error should still tell this violation: only if it is expected, refutes an expectation, or comes with grave harm. */
+    /**
+     * Whether a variant that avoids the question's error should still tell this violation: only if
+     * it is expected, refutes an expectation, or comes with grave harm.
+     */
     private boolean matters(Finding violation) {
         return judged.expectsBroken(violation.subject())
                 || judged.isUnmet(violation)
                 || Harm.of(judged).stream().anyMatch(Harm::isGrave);
     }
 
-    /** An expectation such as "latency above 0 ms" counts as an exceeded limit, but there may be nothing to tell. */
+    /**
+     * An expectation such as "latency above 0 ms" counts as an exceeded limit, but there may be
+     * nothing to tell.
+     */
     private boolean isTellable(Finding finding) {
         return judged.findings().contains(finding)
                 || new Proof(judged, finding).wrong().isPresent()
@@ -214,7 +233,10 @@ record MainFinding(Judged judged, Subject subject, Told told) {
         return new Stories(judged).explainedNumber(Measures.OUTAGE);
     }
 
-    /** A short outage, an abort or an expected number answers "What happens?", although it breaks nothing. */
+    /**
+     * A short outage, an abort or an expected number answers "What happens?", although it breaks
+     * nothing.
+     */
     Optional<Finding> incident() {
         if (!subject.is(Overall.OUTCOME)) {
             return told.answer().isEmpty() || subject.is(Measures.ABORTS)

@@ -18,12 +18,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the main variant of a report, which story, answer and first picture are about. Usually it is the first
- * variant that has the error asked about, or else one that does clearly worse than the scenario as written.
+ * Chooses the main variant of a report, which story, answer and first picture are about. Usually it
+ * is the first variant that has the error asked about, or else one that does clearly worse than the
+ * scenario as written.
  */
 record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> rows, Told told) {
 
-    /** The index of the main variant. A variant that refutes an expectation comes first, if it has a story to tell. */
+    /**
+     * The index of the main variant. A variant that refutes an expectation comes first, if it has a
+     * story to tell.
+     */
     int index() {
         int usual = usualIndex();
         return IntStream.concat(IntStream.of(usual), IntStream.range(0, rows.size()))
@@ -42,7 +46,10 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
         return variants.get(index).status() == Status.INVALID;
     }
 
-    /** Chooses the scenario as written (index 0), unless only others go wrong or do clearly worse. Those that the author's answer names come first. */
+    /**
+     * Chooses the scenario as written (index 0), unless only others go wrong or do clearly worse.
+     * Those that the author's answer names come first.
+     */
     private int usualIndex() {
         // A reader who changes a setting asks about the variants that the change reaches.
         List<Integer> all = IntStream.range(0, variants.size())
@@ -68,7 +75,9 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
                 .orElse(0);
     }
 
-    /** Replaces the first wrong variant by one that breaks the same promises with far older reads. */
+    /**
+     * Replaces the first wrong variant by one that breaks the same promises with far older reads.
+     */
     private int stalest(int first, List<Integer> all) {
         if (!told.answer().isEmpty() || !variants.get(first).subject().isIn(Family.STALENESS)) {
             return first;

@@ -16,7 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a run shows. It is chosen once, after judging; terminal, page, pictures and searches only read it.
+ * What a run shows. It is chosen once, after judging; terminal, page, pictures and searches only
+ * read it.
  *
  * @param subject the measure or promise that the question is about
  * @param promise the promise that a variant without a violation is said to keep
@@ -92,7 +93,9 @@ public record RunSummary(
     }
 
     public VariantSummary variant(Judged judged) {
-        return variants.stream().filter(variant -> variant.name().equals(judged.name())).findFirst()
+        return variants.stream()
+                .filter(variant -> variant.name().equals(judged.name()))
+                .findFirst()
                 .orElseThrow();
     }
 

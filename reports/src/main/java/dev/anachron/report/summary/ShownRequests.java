@@ -33,7 +33,10 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the request to draw if nothing went wrong: a typical one, the one that waited longest, or the counterpart of another variant's wrong one. */
+/**
+ * Chooses the request to draw if nothing went wrong: a typical one, the one that waited longest, or
+ * the counterpart of another variant's wrong one.
+ */
 public final class ShownRequests {
     private static final int READS_AT_MOST = 2;
     /** A typical request's latency is within a tenth of the wanted latency. */
@@ -52,7 +55,10 @@ public final class ShownRequests {
 
     private ShownRequests() {}
 
-    /** The counterparts of the operation that went wrong in another variant; or else the first change since the first fault. */
+    /**
+     * The counterparts of the operation that went wrong in another variant; or else the first
+     * change since the first fault.
+     */
     public static List<Operation> counterparts(Judged judged, @Nullable Focus broken) {
         List<Operation> all = judged.operations();
         Operation wrong = broken == null ? null : broken.wrong();
@@ -83,7 +89,10 @@ public final class ShownRequests {
                         .toList();
     }
 
-    /** The requests that resemble a wrong one: the same change of the same client, or its reads from then on, one at a time and without a backlog. */
+    /**
+     * The requests that resemble a wrong one: the same change of the same client, or its reads from
+     * then on, one at a time and without a backlog.
+     */
     private static List<Operation> resembling(Operation wrong, Dossier run) {
         List<Operation> ofClient =
                 run.byClient().getOrDefault(wrong.client().owner(), List.of()).stream()
@@ -104,14 +113,20 @@ public final class ShownRequests {
                 .toList());
     }
 
-    /** Whether a correct read would seem to repeat the other variant's error, since it returned nothing or the same value. */
+    /**
+     * Whether a correct read would seem to repeat the other variant's error, since it returned
+     * nothing or the same value.
+     */
     private static boolean looksAlike(Operation operation, Operation wrong) {
         return operation.isRead()
                 && operation.ok()
                 && (operation.value().equals(wrong.value()) || Value.isEmpty(operation.value()));
     }
 
-    /** The last read if the question is about the end; the request that took as long as the measure says; or else one of median latency among those under the most faults. */
+    /**
+     * The last read if the question is about the end; the request that took as long as the measure
+     * says; or else one of median latency among those under the most faults.
+     */
     public static Optional<Operation> typical(Judged judged, Subject subject) {
         boolean latency = subject.isIn(Family.LATENCY);
         // Scripts and locks have no typical request, and no single one shows availability or
@@ -128,7 +143,9 @@ public final class ShownRequests {
         if (lastRead.isPresent()) {
             return lastRead;
         }
-        List<Operation> answered = run.history().operations().stream().filter(operation -> operation.ok() && run.counts(operation)).toList();
+        List<Operation> answered = run.history().operations().stream()
+                .filter(operation -> operation.ok() && run.counts(operation))
+                .toList();
         List<Operation> candidates =
                 latency ? answered : ofClientWithOutage(underMostFaults(answered, run), run);
         boolean reads = OperationLatency.of(subject)
@@ -166,7 +183,10 @@ public final class ShownRequests {
                         .thenComparingInt(Operation::id));
     }
 
-    /** The request that waited longest during the outage or slow answer of a finding; empty for other findings. */
+    /**
+     * The request that waited longest during the outage or slow answer of a finding; empty for
+     * other findings.
+     */
     public static Optional<Operation> waiting(Judged judged, Finding finding) {
         if (!(new Proof(judged, finding).violation() instanceof Violation.Outage wait)) {
             return Optional.empty();
@@ -184,39 +204,59 @@ public final class ShownRequests {
 
     /** The first final read; or else the last read, if it began after every fault had begun. */
     private static Optional<Operation> lastRead(Dossier run) {
-        List<Operation> reads = run.history().operations().stream().filter(operation -> operation.ok() && operation.isRead()).toList();
-        return reads.stream().filter(run.history()::isFinal).findFirst()
+        List<Operation> reads = run.history().operations().stream()
+                .filter(operation -> operation.ok() && operation.isRead())
+                .toList();
+        return reads.stream()
+                .filter(run.history()::isFinal)
+                .findFirst()
                 .or(() -> reads.stream()
                         .max(Comparator.comparingLong(Operation::invokedNanos))
                         .filter(last -> run.timeline().faults().stream()
                                 .allMatch(fault -> fault.fromNanos() <= last.invokedNanos())));
     }
 
-    /** Reads show whether a consistency model held. Writes show what would be lost, or what a rule of the nodes protects. */
+    /**
+     * Reads show whether a consistency model held. Writes show what would be lost, or what a rule
+     * of the nodes protects.
+     */
     private static boolean isAboutReads(Judged judged, Subject subject) {
         return subject.isIn(Family.STALENESS)
                 || (Findings.named(judged, subject).isPresent() && !new Harm(subject).isGrave());
     }
 
-    /** Without faults, the earliest request is best: the page of a long run may have only its beginning. */
+    /**
+     * Without faults, the earliest request is best: the page of a long run may have only its
+     * beginning.
+     */
     private static long distanceToFirstFault(Operation request, List<? extends Span<?>> faults) {
         return Math.abs(request.invokedNanos()
                 - (faults.isEmpty() ? 0 : faults.getFirst().fromNanos()));
     }
 
-    /** The requests during which the most faults were active. The picture names the faults, so its request should be one that they could have harmed. */
+    /**
+     * The requests during which the most faults were active. The picture names the faults, so its
+     * request should be one that they could have harmed.
+     */
     private static List<Operation> underMostFaults(List<Operation> requests, Dossier run) {
         ToLongFunction<Operation> around =
                 faultsThroughout(requests, run.timeline().faults());
         long most = requests.stream().mapToLong(around).max().orElse(0);
-        return requests.stream().filter(request -> around.applyAsLong(request) == most).toList();
+        return requests.stream()
+                .filter(request -> around.applyAsLong(request) == most)
+                .toList();
     }
 
-    /** The requests of the client with the longest outage. The strip shows the answers of one client, which must not hide the outage that the text names. */
+    /**
+     * The requests of the client with the longest outage. The strip shows the answers of one
+     * client, which must not hide the outage that the text names.
+     */
     private static List<Operation> ofClientWithOutage(List<Operation> answered, Dossier run) {
         List<Operation> ofClient = Outages.longest(run)
                 .map(Outage::client)
-                .map(client -> answered.stream().filter(operation -> operation.client().owner().equals(client.owner())).toList())
+                .map(client -> answered.stream()
+                        .filter(operation -> operation.client().owner().equals(client.owner()))
+                        .toList())
                 .orElse(List.of());
         return ofClient.isEmpty() ? answered : ofClient;
     }
@@ -239,7 +279,9 @@ public final class ShownRequests {
             lasting.removeIf(span -> !span.contains(request.invokedNanos()));
             counts.put(
                     request.id(),
-                    lasting.stream().filter(span -> span.contains(request.returnedNanos())).count());
+                    lasting.stream()
+                            .filter(span -> span.contains(request.returnedNanos()))
+                            .count());
         }
         return request -> counts.getOrDefault(request.id(), 0L);
     }

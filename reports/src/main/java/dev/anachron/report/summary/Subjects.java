@@ -21,14 +21,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Chooses the measure or promise (the subject) that a scenario's question is about, and tells what it means in one run and whether it went wrong. */
+/**
+ * Chooses the measure or promise (the subject) that a scenario's question is about, and tells what
+ * it means in one run and whether it went wrong.
+ */
 public final class Subjects {
     private Subjects() {}
 
     /**
      * The subject that the author names; otherwise the first number in the scenario's expectations;
-     * otherwise the promise that should break; otherwise {@link Overall#OUTCOME}. It does not depend on a run, so it stays the same
-     * when a reader changes a setting.
+     * otherwise the promise that should break; otherwise {@link Overall#OUTCOME}. It does not
+     * depend on a run, so it stays the same when a reader changes a setting.
      */
     public static Subject of(Scenario scenario) {
         Subject about = scenario.told().about();
@@ -68,7 +71,10 @@ public final class Subjects {
                         met.refuted() && met.expectation().subject().is(Measures.DIVERGED_FOR));
     }
 
-    /** The promises that a run broke, beginning with the violation that matters most for this subject. */
+    /**
+     * The promises that a run broke, beginning with the violation that matters most for this
+     * subject.
+     */
     public static List<Subject> brokenPromises(Judged judged, Subject subject) {
         List<Subject> violated = judged.brokenPromises();
         if (violated.isEmpty()) {
@@ -81,7 +87,9 @@ public final class Subjects {
                 .toList();
     }
 
-    /** Whether the run has the error that the subject names; unknown for a cost, such as a latency. */
+    /**
+     * Whether the run has the error that the subject names; unknown for a cost, such as a latency.
+     */
     public static Status status(Judged judged, Subject subject) {
         if (subject.is(Overall.OUTCOME)) {
             return TwoHolders.of(judged).isPresent() ? Status.INVALID : Status.UNKNOWN;

@@ -66,14 +66,19 @@ record TopicTable(Judged judged, Told told, Subject subject, Status status) {
         return new TopicTable(judged, told, subject, Subjects.status(judged, subject));
     }
 
-    /** Causal consistency also breaks by the store's order of writes, or by the answers to changes. Then no read shows it. */
+    /**
+     * Causal consistency also breaks by the store's order of writes, or by the answers to changes.
+     * Then no read shows it.
+     */
     private static boolean missesCause(Judged judged, Finding causal) {
         return new Claims(new Stories(judged).claims(causal))
                 .all(Conclusion.Stale.class)
                 .anyMatch(stale -> stale.operation().isRead());
     }
 
-    /** The row that this variant's own run decides; empty if the choice depends on the main variant. */
+    /**
+     * The row that this variant's own run decides; empty if the choice depends on the main variant.
+     */
     Optional<Row> independentRow() {
         MainFinding findings = new MainFinding(judged, subject, told);
         Optional<Finding> violation = findings.violation(status);
@@ -134,7 +139,10 @@ record TopicTable(Judged judged, Told told, Subject subject, Status status) {
         return finding != null ? new Pictured.OfFinding(finding) : new Pictured.OfRun();
     }
 
-    /** The picture of a single request becomes the diagram of its messages. A transaction keeps its schedule. */
+    /**
+     * The picture of a single request becomes the diagram of its messages. A transaction keeps its
+     * schedule.
+     */
     private Pictured asMessages(Pictured picture) {
         Finding finding =
                 picture instanceof Pictured.OfFinding ofFinding ? ofFinding.finding() : null;

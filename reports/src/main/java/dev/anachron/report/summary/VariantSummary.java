@@ -54,7 +54,10 @@ public record VariantSummary(
                 lead);
     }
 
-    /** The finding whose cause the answer names. The answer is above the picture, so it explains what that shows. */
+    /**
+     * The finding whose cause the answer names. The answer is above the picture, so it explains
+     * what that shows.
+     */
     public @Nullable Finding explained() {
         Pictured usual = picture instanceof Pictured.OfMessages ofMessages
                 ? ofMessages.otherwise()

@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits the description of a message, timer or entry into parts, one per call of {@link Description}, so that pictures
- * can pick out single fields. This also works for the objects of a stored trace, which have lost their classes.
+ * Splits the description of a message, timer or entry into parts, one per call of
+ * {@link Description}, so that pictures can pick out single fields. This also works for the objects
+ * of a stored trace, which have lost their classes.
  */
 public final class DescriptionParts implements Description {
     private final List<Described> parts = new ArrayList<>();

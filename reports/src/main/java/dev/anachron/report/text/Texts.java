@@ -26,7 +26,10 @@ public final class Texts {
 
     private Texts() {}
 
-    /** The first sentences of a text, at least one and usually no more than this many characters. A heading such as "The remedy." does not count as one. */
+    /**
+     * The first sentences of a text, at least one and usually no more than this many characters. A
+     * heading such as "The remedy." does not count as one.
+     */
     public static String opening(String text, int longest) {
         Matcher end = SENTENCE_END.matcher(text);
         int kept = 0;
@@ -102,7 +105,9 @@ public final class Texts {
                 .collect(Collectors.joining());
     }
 
-    /** The text with a full stop at its end. The first letter stays, since it may belong to a name. */
+    /**
+     * The text with a full stop at its end. The first letter stays, since it may belong to a name.
+     */
     public static String closed(String text) {
         int last = text.length() - (text.endsWith(".)") ? 2 : 1);
         boolean open = last >= 0 && ".!?".indexOf(text.charAt(last)) < 0;
@@ -120,7 +125,9 @@ public final class Texts {
                 : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
-    /** Gives the difference in percent of the published number; empty if they cannot be compared. */
+    /**
+     * Gives the difference in percent of the published number; empty if they cannot be compared.
+     */
     public static String difference(double measured, double published) {
         double share = measured / published - 1;
         return Double.isFinite(share) ? String.format(Locale.ROOT, "%+.1f %%", share * 100) : "";

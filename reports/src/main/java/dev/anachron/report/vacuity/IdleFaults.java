@@ -15,7 +15,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the faults that had no effect in a run or whose triggers never came, and lists them in words for warnings. */
+/**
+ * Finds the faults that had no effect in a run or whose triggers never came, and lists them in
+ * words for warnings.
+ */
 public final class IdleFaults {
     private static final int MAX_LISTED = 5;
 
@@ -42,7 +45,10 @@ public final class IdleFaults {
         return inWords(fault -> true);
     }
 
-    /** The first few idle faults that may surprise, in words. It is no surprise that a leader is not replaced by itself, and {@code SurprisingTargets} reports a leader that was missing. */
+    /**
+     * The first few idle faults that may surprise, in words. It is no surprise that a leader is not
+     * replaced by itself, and {@code SurprisingTargets} reports a leader that was missing.
+     */
     String surprising() {
         return inWords(fault -> !isOfLeader(fault) && !missedLeader(fault));
     }

@@ -14,9 +14,15 @@ import dev.anachron.scenario.Expectation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Tells whether a run tested its promises, and if not, why: its faults had no effect, no operation could have broken an expected promise, or an expected number was not measured. */
+/**
+ * Tells whether a run tested its promises, and if not, why: its faults had no effect, no operation
+ * could have broken an expected promise, or an expected number was not measured.
+ */
 public record Vacuity(Judged judged) {
-    /** The reasons for which this run proves little or nothing, a clause each; empty if it was a real test. */
+    /**
+     * The reasons for which this run proves little or nothing, a clause each; empty if it was a
+     * real test.
+     */
     public List<String> reasons() {
         Stream<String> idle = isUnchallenged()
                 ? Stream.of(allIdle() ? faults().reason() : "the nemesis drew no fault")
@@ -32,7 +38,10 @@ public record Vacuity(Judged judged) {
         return Stream.of(idle, untested, unmeasured).flatMap(some -> some).toList();
     }
 
-    /** Names the faults that surprisingly had no effect; empty for none. If no fault had one, {@link #reasons} says so instead, unless another variant did not run. */
+    /**
+     * Names the faults that surprisingly had no effect; empty for none. If no fault had one,
+     * {@link #reasons} says so instead, unless another variant did not run.
+     */
     public String inVain() {
         if (judged.others().comparison() == FaultComparison.OPEN) {
             return "the faults changed nothing in this variant (" + faults().all()
@@ -46,7 +55,9 @@ public record Vacuity(Judged judged) {
         return judged.expectations().stream().filter(this::idle).toList();
     }
 
-    /** Whether an expectation was not measured, or fits only because nothing could have broken it. */
+    /**
+     * Whether an expectation was not measured, or fits only because nothing could have broken it.
+     */
     public boolean idle(Met met) {
         return met.unmeasured().isPresent()
                 || (met.met()
@@ -54,7 +65,10 @@ public record Vacuity(Judged judged) {
                                 || (excludesHarm(met.expectation()) && undisturbed())));
     }
 
-    /** Whether the expectation says that no harm happens. An expected violation needs no fault: the run that shows it has tested it. */
+    /**
+     * Whether the expectation says that no harm happens. An expected violation needs no fault: the
+     * run that shows it has tested it.
+     */
     private static boolean excludesHarm(Expectation expectation) {
         return expectation.demand() instanceof Expectation.Holds
                 || Limits.exceeded(expectation).isPresent();
@@ -67,7 +81,10 @@ public record Vacuity(Judged judged) {
         return (allIdle() && !judged.withstood()) || idleNemesis;
     }
 
-    /** Whether the run is known to be undisturbed. If other variants did not run, its design may instead have withstood the faults. */
+    /**
+     * Whether the run is known to be undisturbed. If other variants did not run, its design may
+     * instead have withstood the faults.
+     */
     private boolean isUnchallenged() {
         return undisturbed() && judged.others().comparison() != FaultComparison.OPEN;
     }
@@ -93,7 +110,10 @@ public record Vacuity(Judged judged) {
                 && !judged.verdict(expectation.subject()).tested();
     }
 
-    /** A script's read is a test even without an answer, since a store may withhold the answer to avoid a stale one. */
+    /**
+     * A script's read is a test even without an answer, since a store may withhold the answer to
+     * avoid a stale one.
+     */
     private boolean hasNoRead(Expectation expectation) {
         return expectation.subject().is(Measures.STALE_READS)
                 && Staleness.of(judged.dossier()).isEmpty()

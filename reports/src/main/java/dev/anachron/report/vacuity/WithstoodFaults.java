@@ -8,7 +8,10 @@ import dev.anachron.scenario.Setup;
 
 import java.util.List;
 
-/** Tells a good design from a run that tested nothing: a variant withstood its faults if they had no effect there, but harmed another variant. */
+/**
+ * Tells a good design from a run that tested nothing: a variant withstood its faults if they had no
+ * effect there, but harmed another variant.
+ */
 public final class WithstoodFaults {
     private WithstoodFaults() {}
 
@@ -53,7 +56,8 @@ public final class WithstoodFaults {
     }
 
     /**
-     * The variants of one scenario and seed, with those marked that withstood their faults or may have.
+     * The variants of one scenario and seed, with those marked that withstood their faults or may
+     * have.
      *
      * @param selected whether a command chose them from the scenario's variants
      */

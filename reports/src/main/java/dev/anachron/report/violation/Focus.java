@@ -48,7 +48,10 @@ public record Focus(
         return wrong != null && wrong.isRead() && missed != null && missed.isRead();
     }
 
-    /** The verdict in one line. A promise is named first; the verdict on a number already names its measure. */
+    /**
+     * The verdict in one line. A promise is named first; the verdict on a number already names its
+     * measure.
+     */
     public String heading(Judged judged) {
         return (isNumber(judged) ? "" : finding.subject().noun() + ": ")
                 + finding.verdict().reason();

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Reads the evidence of a finding as operations and moments of its run: which operations prove it, which one was wrong, and when the promise broke. */
+/**
+ * Reads the evidence of a finding as operations and moments of its run: which operations prove it,
+ * which one was wrong, and when the promise broke.
+ */
 public record Proof(Judged judged, Finding finding) {
     private static final Question<Map<Verdict, Violation>> VIOLATIONS =
             run -> new ConcurrentHashMap<>();

@@ -19,8 +19,9 @@ public final class SessionViolations {
     private SessionViolations() {}
 
     /**
-     * The broken session guarantees, such as read-your-writes. Each counts only if the variant has an expectation about
-     * it or an old answer broke it; a value that no order of the changes explains is another kind of error.
+     * The broken session guarantees, such as read-your-writes. Each counts only if the variant has
+     * an expectation about it or an old answer broke it; a value that no order of the changes
+     * explains is another kind of error.
      */
     public static Stream<Subject> of(Judged judged) {
         return PROMISES.stream()

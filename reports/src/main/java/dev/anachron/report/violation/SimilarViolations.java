@@ -40,8 +40,8 @@ public final class SimilarViolations {
     private SimilarViolations() {}
 
     /**
-     * The numbers of the operations with the error of the focus: lost writes or updates, reads that went back in time, or else reads
-     * that returned an old value.
+     * The numbers of the operations with the error of the focus: lost writes or updates, reads that
+     * went back in time, or else reads that returned an old value.
      */
     public static List<Integer> of(Dossier dossier, @Nullable Focus focus) {
         if (focus == null) {
@@ -51,7 +51,9 @@ public final class SimilarViolations {
             return Losses.writes(dossier).stream().map(Operation::id).toList();
         }
         if (!OverwrittenUpdates.of(dossier).isEmpty()) {
-            return OverwrittenUpdates.of(dossier).stream().map(update -> update.lost().id()).toList();
+            return OverwrittenUpdates.of(dossier).stream()
+                    .map(update -> update.lost().id())
+                    .toList();
         }
         Operation wrong = focus.wrong();
         boolean isClaim = wrong != null && wrong.command() instanceof Command.PutIfAbsent;
@@ -110,7 +112,10 @@ public final class SimilarViolations {
                 || (focus.inverted() && stale(dossier).isEmpty());
     }
 
-    /** The reads that returned an older value than a read of any client that had ended before they began. */
+    /**
+     * The reads that returned an older value than a read of any client that had ended before they
+     * began.
+     */
     private static List<Integer> inversions(Dossier part) {
         VersionOrder order = VersionOrder.of(part);
         List<Operation> reads = part.history().operations().stream()
@@ -118,8 +123,9 @@ public final class SimilarViolations {
                 .filter(operation -> !operation.version().equals(Version.NONE)
                         || operation.value().equals(Value.NIL))
                 .toList();
-        List<Operation> ended =
-                reads.stream().sorted(Comparator.comparingLong(Operation::returnedNanos)).toList();
+        List<Operation> ended = reads.stream()
+                .sorted(Comparator.comparingLong(Operation::returnedNanos))
+                .toList();
         SortedMap<String, Operation> newest = new TreeMap<>();
         List<Integer> inverted = new ArrayList<>();
         int endedIndex = 0;

@@ -12,13 +12,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the nodes that keep a key, and names them in sentences, since a reader would assume that all nodes do. */
+/**
+ * Finds the nodes that keep a key, and names them in sentences, since a reader would assume that
+ * all nodes do.
+ */
 public final class KeyReplicas {
     private static final int KEYS_AT_MOST = 3;
 
     private KeyReplicas() {}
 
-    /** The nodes that keep a key. With shards, this gives all nodes, since the story already names the shard. */
+    /**
+     * The nodes that keep a key. With shards, this gives all nodes, since the story already names
+     * the shard.
+     */
     public static List<NodeId> of(Judged judged, String key) {
         Setup.Cluster cluster = judged.setup().cluster();
         return cluster.shards().divided()
@@ -27,7 +33,10 @@ public final class KeyReplicas {
                         .replicas(cluster.deployment(cluster.shards().all().getFirst()), key);
     }
 
-    /** A sentence for the key of the story, and for each key of a script, unless every node is a replica. */
+    /**
+     * A sentence for the key of the story, and for each key of a script, unless every node is a
+     * replica.
+     */
     static Stream<String> sentences(Judged judged, @Nullable Finding shownFinding) {
         Optional<Operation> wrong =
                 shownFinding == null ? Optional.empty() : new Proof(judged, shownFinding).wrong();

@@ -41,9 +41,10 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
- * Makes the warnings and notes that a reader needs to judge the numbers of a run. {@link #of} warns about one run:
- * overload, waits for the disk, too few samples. {@link #ofTable} explains the table of all variants: the measured
- * time, the deadline that defines an outage, and requests that were not sent.
+ * Makes the warnings and notes that a reader needs to judge the numbers of a run. {@link #of} warns
+ * about one run: overload, waits for the disk, too few samples. {@link #ofTable} explains the table
+ * of all variants: the measured time, the deadline that defines an outage, and requests that were
+ * not sent.
  */
 public final class LoadNotices {
 
@@ -96,7 +97,8 @@ public final class LoadNotices {
     }
 
     /**
-     * A note on the requests that were not sent. The numbers lack the queue that unsent requests would have built, so every skipped request is mentioned.
+     * A note on the requests that were not sent. The numbers lack the queue that unsent requests
+     * would have built, so every skipped request is mentioned.
      *
      * @param shares of the skipped requests in each variant or setting
      */
@@ -144,7 +146,10 @@ public final class LoadNotices {
                 .or(() -> wholeRunNote(judged));
     }
 
-    /** A note on how availability was counted if the whole run is measured: a script's steps, or the wait for a first leader. Mostly empty. */
+    /**
+     * A note on how availability was counted if the whole run is measured: a script's steps, or the
+     * wait for a first leader. Mostly empty.
+     */
     private static Optional<String> wholeRunNote(Judged judged) {
         if (!(Findings.number(judged, Measures.AVAILABILITY) < 1)
                 || !OfferedLoad.showsAvailability(judged)) {
@@ -161,7 +166,10 @@ public final class LoadNotices {
                 .map(first -> "The wait for a first leader counts.");
     }
 
-    /** Says that measuring began after the first election. Its time differs a little between variants, so it is named only if it is a notable part of the run. */
+    /**
+     * Says that measuring began after the first election. Its time differs a little between
+     * variants, so it is named only if it is a notable part of the run.
+     */
     private static String afterElection(long fromNanos, long durationNanos) {
         return "Measured "
                 + (isNotable(fromNanos, durationNanos)
@@ -170,7 +178,10 @@ public final class LoadNotices {
                 + "after the first election.";
     }
 
-    /** The sentence that defines an outage. The deadline is 0 if each request has a deadline of its own */
+    /**
+     * The sentence that defines an outage. The deadline is 0 if each request has a deadline of its
+     * own
+     */
     public static String outageRule(long deadlineNanos) {
         return "A request counts as an outage if it fails or "
                 + (deadlineNanos > 0
@@ -185,7 +196,10 @@ public final class LoadNotices {
                 + " have different deadlines, so their outages cannot be compared: set 'measure.deadline'.";
     }
 
-    /** A sentence for each deadline of the variants if a variant had an outage or asks about availability. */
+    /**
+     * A sentence for each deadline of the variants if a variant had an outage or asks about
+     * availability.
+     */
     private static List<Warning> deadlineNotes(List<Judged> runs) {
         boolean matters = runs.stream()
                 .anyMatch(run -> OfferedLoad.asksAboutAvailability(run)
@@ -219,7 +233,9 @@ public final class LoadNotices {
         runs.forEach(run -> byName.put(
                 run.name(),
                 sentence.apply(run).map(Warning::besideAnswer).stream().toList()));
-        return Warning.sentences(byName).stream().map(text -> new Warning(kind, text)).toList();
+        return Warning.sentences(byName).stream()
+                .map(text -> new Warning(kind, text))
+                .toList();
     }
 
     /** A sentence for each group of variants whose differences changed no event. */

@@ -13,11 +13,17 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import java.util.List;
 import java.util.Optional;
 
-/** Words a note on an acknowledged write that only nodes which stay down have. Such a write does not count as lost, which may surprise a reader. */
+/**
+ * Words a note on an acknowledged write that only nodes which stay down have. Such a write does not
+ * count as lost, which may surprise a reader.
+ */
 final class StrandedWrite {
     private StrandedWrite() {}
 
-    /** Says where the write is; empty if a running node may have the write, or if no node runs at all. */
+    /**
+     * Says where the write is; empty if a running node may have the write, or if no node runs at
+     * all.
+     */
     static Optional<String> sentence(Operation write, Dossier whole) {
         Dossier run = whole.part(write);
         List<NodeId> nodes = run.shard().nodes();
@@ -43,7 +49,10 @@ final class StrandedWrite {
                 + ", which stayed down. That does not count as a lost write.");
     }
 
-    /** A node that merges whole states notes only its newest version, so any message of a holder may have given it the write. */
+    /**
+     * A node that merges whole states notes only its newest version, so any message of a holder may
+     * have given it the write.
+     */
     private static boolean mayBeMerged(Operation write, Copies copies, Dossier run) {
         List<NodeId> holders = copies.holders();
         return copies.presence() instanceof VersionPresence versions

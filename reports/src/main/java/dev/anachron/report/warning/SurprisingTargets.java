@@ -18,14 +18,21 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * Warns of faults whose target role, such as {@code leader}, matched other nodes than a reader would expect: no node
- * led at that time, the role changed during the fault, or the store has no leader.
+ * Warns of faults whose target role, such as {@code leader}, matched other nodes than a reader
+ * would expect: no node led at that time, the role changed during the fault, or the store has no
+ * leader.
  */
 record SurprisingTargets(Judged judged) {
-    /** With more faults of one type than this there is no warning, since some are expected to strike during an election. */
+    /**
+     * With more faults of one type than this there is no warning, since some are expected to strike
+     * during an election.
+     */
     private static final int ALIKE_AT_MOST = 4;
 
-    /** The warnings of a run; none for random faults, which often strike during an election by no mistake of the scenario. */
+    /**
+     * The warnings of a run; none for random faults, which often strike during an election by no
+     * mistake of the scenario.
+     */
     static Stream<Warning> of(Judged judged) {
         if (judged.dossier().clientsOnly() || !judged.variant().drawn().isNothing()) {
             return Stream.empty();
@@ -98,7 +105,9 @@ record SurprisingTargets(Judged judged) {
         return judged.setup().faults().get(fault.planned()).everyNanos() != SimTime.NEVER;
     }
 
-    /** A leader's wrong clock is meant to matter after another fault has deposed it, as with leases. */
+    /**
+     * A leader's wrong clock is meant to matter after another fault has deposed it, as with leases.
+     */
     private boolean isPartOfDeposal(FaultReport fault, long atNanos) {
         return fault.type() == FaultType.CLOCK
                 && judged.faults().stream()
@@ -107,7 +116,10 @@ record SurprisingTargets(Judged judged) {
                                 && atNanos < other.untilNanos());
     }
 
-    /** Warns of pauses that follow the leader of a leaderless store. The other checks miss them, since they have no target when their fault strikes. */
+    /**
+     * Warns of pauses that follow the leader of a leaderless store. The other checks miss them,
+     * since they have no target when their fault strikes.
+     */
     private Optional<Warning> neverLed() {
         Setup.Cluster cluster = judged.setup().cluster();
         boolean followsLeader = judged.setup().faults().stream()

@@ -21,12 +21,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Makes warnings that explain why a crash lost no write, although a reader may have expected a loss: a node that stayed
- * down still has it, the page cache survived, or messages outlived their sender.
+ * Makes warnings that explain why a crash lost no write, although a reader may have expected a
+ * loss: a node that stayed down still has it, the page cache survived, or messages outlived their
+ * sender.
  */
 record SurvivingWrites(Judged judged) {
 
-    /** Some message is under way at almost every crash; only a slow one suggests that a loss was meant. */
+    /**
+     * Some message is under way at almost every crash; only a slow one suggests that a loss was
+     * meant.
+     */
     private static final long SLOW_NANOS = SimTime.millis(50);
 
     /** Each crash takes a pass through the trace. */
@@ -34,7 +38,10 @@ record SurvivingWrites(Judged judged) {
 
     private record Crash(NodeId node, long atNanos) {}
 
-    /** The explanations as warnings; none if a variant lost writes, if all expectations on losses were met, or if the question is another. */
+    /**
+     * The explanations as warnings; none if a variant lost writes, if all expectations on losses
+     * were met, or if the question is another.
+     */
     static Stream<Warning> of(List<Judged> runs) {
         if (runs.stream().anyMatch(run -> !Losses.writes(run.dossier()).isEmpty())) {
             return Stream.empty();
@@ -87,7 +94,10 @@ record SurvivingWrites(Judged judged) {
         return Stream.of(stranded, unsynced, delivered).flatMap(Optional::stream);
     }
 
-    /** The writes that had the least time to spread: the last one of the crashed node, and the last one of all. */
+    /**
+     * The writes that had the least time to spread: the last one of the crashed node, and the last
+     * one of all.
+     */
     private Stream<Operation> lastWrites(Crash crash) {
         Optional<Operation> ofAll =
                 acknowledgedBefore(crash).max(Comparator.comparingLong(Operation::invokedNanos));
@@ -115,7 +125,10 @@ record SurvivingWrites(Judged judged) {
                         && operation.returnedNanos() <= crash.atNanos);
     }
 
-    /** Whether the last acknowledged write was not synced, and only nodes that were down can have had it. */
+    /**
+     * Whether the last acknowledged write was not synced, and only nodes that were down can have
+     * had it.
+     */
     private boolean keptUnsyncedWrites(Crash crash) {
         Setup.Work work = judged.setup().cluster().work();
         long everyNanos = work.flushEveryNanos();
@@ -160,7 +173,10 @@ record SurvivingWrites(Judged judged) {
                 .orElse(SimTime.NEVER);
     }
 
-    /** Whether the node's last acknowledged write could reach the others only after the crash, and slow messages then did. */
+    /**
+     * Whether the node's last acknowledged write could reach the others only after the crash, and
+     * slow messages then did.
+     */
     private boolean deliveredAfterwards(Crash crash) {
         Optional<Operation> last = lastWriteOfNode(crash);
         if (last.isEmpty()) {

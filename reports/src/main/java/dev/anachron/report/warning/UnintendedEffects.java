@@ -124,7 +124,10 @@ final class UnintendedEffects {
         return Optional.empty();
     }
 
-    /** A sentence after a space on what the asked node did with the read; empty if that explains nothing. */
+    /**
+     * A sentence after a space on what the asked node did with the read; empty if that explains
+     * nothing.
+     */
     private static String explanation(
             Operation read, NodeId asked, boolean needsLeader, Dossier run) {
         Set<Integer> requests = new TreeSet<>();

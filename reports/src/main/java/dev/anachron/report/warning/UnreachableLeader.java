@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Warns of a client whose requests failed because its settings ({@code sees} or {@code routing}) did not let it ask the node that led at that time. */
+/**
+ * Warns of a client whose requests failed because its settings ({@code sees} or {@code routing})
+ * did not let it ask the node that led at that time.
+ */
 record UnreachableLeader(Judged judged, Service service) {
     Optional<Warning> caveat() {
         Setup setup = judged.setup();
@@ -52,7 +55,10 @@ record UnreachableLeader(Judged judged, Service service) {
                         Warning.besideAnswer(barred + " " + leader + reason, barred + reason));
     }
 
-    /** Whether a partition of the client may explain the failure, since the request was not even refused. */
+    /**
+     * Whether a partition of the client may explain the failure, since the request was not even
+     * refused.
+     */
     private boolean isCutOff(Operation request) {
         return request.outcome() != Outcome.FAIL
                 && judged.faults().stream()

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Explains why items or additions count as lost in a run that lost no write: the last read lacks them, but another replica still has them. */
+/**
+ * Explains why items or additions count as lost in a run that lost no write: the last read lacks
+ * them, but another replica still has them.
+ */
 public final class UnspreadWrites {
     private static final List<Subject> COUNTS =
             List.of(Measures.LOST_ITEMS, Measures.LOST_ADDITIONS);
@@ -21,7 +24,10 @@ public final class UnspreadWrites {
 
     private UnspreadWrites() {}
 
-    /** The words that must follow a measure or promise, so that it contradicts no other; mostly empty. */
+    /**
+     * The words that must follow a measure or promise, so that it contradicts no other; mostly
+     * empty.
+     */
     public static String suffix(Judged judged, Subject subject) {
         String words = OF_ALL_REPLICAS.contains(subject)
                 ? " from all replicas"

@@ -103,7 +103,10 @@ final class UntestedQuestion {
                 : Optional.empty();
     }
 
-    /** Warns if the store answered no read for most of the run, and so had few chances to return an old value. */
+    /**
+     * Warns if the store answered no read for most of the run, and so had few chances to return an
+     * old value.
+     */
     private Optional<Warning> readsUnanswered() {
         if (setup.measuring().about().is(Subject.NONE)
                 ? judged.variant().expectations().stream()
@@ -161,7 +164,9 @@ final class UntestedQuestion {
                 .or(() -> unreadReplicas(!expectationMissed));
     }
 
-    /** The nodes that faults can leave behind. The sender of a delayed message is not among them. */
+    /**
+     * The nodes that faults can leave behind. The sender of a delayed message is not among them.
+     */
     private Set<NodeId> laggards() {
         return judged.faults().stream()
                 .filter(fault -> fault.type().hindersMessages())
@@ -238,7 +243,9 @@ final class UntestedQuestion {
                         + adviceToRoam("the others", others));
     }
 
-    /** The end of a sentence, with the advice only if a reader could then ask one of these nodes. */
+    /**
+     * The end of a sentence, with the advice only if a reader could then ask one of these nodes.
+     */
     private String adviceToRoam(String whom, List<NodeId> unread) {
         Set<NodeId> readers = readers();
         boolean helps = setup.clients().stream()

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A warning that a reader needs before believing a result. {@code RunSummary} holds all warnings of a report.
+ * A warning that a reader needs before believing a result. {@code RunSummary} holds all warnings of
+ * a report.
  *
  * @param variant the name of the variant that has the warning; empty for the whole report
  * @param text a clause if its kind has a label, and otherwise whole sentences
  * @param ofAnySeed the text without the nodes and times of this run, so that a sweep can count it
- * @param onlyIfAll whether the warning matters only if all compared runs have such a warning: strong reads are a fair baseline for weak ones
+ * @param onlyIfAll whether the warning matters only if all compared runs have such a warning:
+ *     strong reads are a fair baseline for weak ones
  */
 public record Warning(Kind kind, String variant, String text, String ofAnySeed, boolean onlyIfAll)
         implements Serializable {
@@ -48,7 +50,9 @@ public record Warning(Kind kind, String variant, String text, String ofAnySeed, 
             return label;
         }
 
-        /** Whether the warning says that the run proves little, and not that a number may mislead. */
+        /**
+         * Whether the warning says that the run proves little, and not that a number may mislead.
+         */
         public boolean isOfFaults() {
             return this == VACUOUS || this == NO_EFFECT;
         }
@@ -80,7 +84,10 @@ public record Warning(Kind kind, String variant, String text, String ofAnySeed, 
         return new Warning(kind, judged.name(), text, ofAnySeed, onlyIfAll);
     }
 
-    /** Lists each warning once, after the names of the variants or settings that have it, unless all do. */
+    /**
+     * Lists each warning once, after the names of the variants or settings that have it, unless all
+     * do.
+     */
     public static List<String> sentences(Map<String, List<Warning>> byName) {
         boolean all = byName.values().stream()
                 .allMatch(warnings -> warnings.stream().anyMatch(Warning::onlyIfAll));

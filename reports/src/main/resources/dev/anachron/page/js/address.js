@@ -2,7 +2,9 @@
 
 /** @type {!Set<function(string)>} */
 const listeners = new Set();
-/** The fragment that the page knows of. If the address has another, the reader is on the way there. */
+/**
+ * The fragment that the page knows of. If the address has another, the reader is on the way there.
+ */
 let known = location.hash;
 
 function arrive() {
@@ -19,7 +21,10 @@ export const address = {
   /** @return {string} with its '#', or empty */
   fragment: () => location.hash,
 
-  /** @return {!Object<string, ?>} what was noted with this entry of the history; it survives a reload, but is in no link */
+  /**
+   * @return {!Object<string, ?>} what was noted with this entry of the history; it survives a
+   *     reload, but is in no link
+   */
   notes: () => ({ ...Object(history.state) }),
 
   /**
@@ -63,7 +68,8 @@ export const address = {
   },
 
   /**
-   * Calls back with the fragment when the reader goes to another entry, but not for what the page writes itself.
+   * Calls back with the fragment when the reader goes to another entry, but not for what the page
+   * writes itself.
    *
    * @param {function(string)} listener
    * @param {!AbortSignal=} signal
@@ -82,7 +88,10 @@ export const address = {
   /** @return {string} the name of this page's file */
   file: () => location.pathname.split('/').pop(),
 
-  /** @return {string} the address of this page's folder; empty on a disk, where it means nothing to others */
+  /**
+   * @return {string} the address of this page's folder; empty on a disk, where it means nothing to
+   *     others
+   */
   folder: () => (location.protocol === 'file:' ? '' : new URL('.', location.href).href),
 
   /** @return {string} a parameter of the query, or empty */

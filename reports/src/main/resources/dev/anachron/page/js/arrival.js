@@ -1,4 +1,5 @@
-// Shows what the address says: when the page opens, and whenever the reader goes to another entry of the history.
+// Shows what the address says: when the page opens, and whenever the reader goes to another entry
+// of the history.
 import { address } from './address.js';
 import { Film } from './film.js';
 import { readPlace } from './link.js';
@@ -25,7 +26,8 @@ function eventMeant(film, nanos) {
 }
 
 /**
- * Says below the title that an address names a variant that is not here; with no name, takes it back.
+ * Says below the title that an address names a variant that is not here; with no name, takes it
+ * back.
  *
  * @param {string} name
  * @param {!Array<!Film>} films
@@ -88,7 +90,8 @@ export function openAddress(stage, scrolls) {
 }
 
 /**
- * Runs the changes in the address. Its moment belongs to that run, so it is opened again afterwards.
+ * Runs the changes in the address. Its moment belongs to that run, so it is opened again
+ * afterwards.
  *
  * @param {boolean} scrolls
  */
@@ -147,8 +150,9 @@ function arrive(fragment) {
 }
 
 /**
- * A reload takes the address that the page had when the reload began. If the page writes another one before it ends,
- * Chromium drops the entry's notes, and Undo with them. So the tab remembers the entry that the page left.
+ * A reload takes the address that the page had when the reload began. If the page writes another
+ * one before it ends, Chromium drops the entry's notes, and Undo with them. So the tab remembers
+ * the entry that the page left.
  */
 export function keepEntryAcrossReloads() {
   const left = recall('left entry');

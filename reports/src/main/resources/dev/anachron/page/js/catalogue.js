@@ -47,7 +47,10 @@ function ticks() {
   });
 }
 
-/** Each wanted word must begin a word of the text: "lock" and "locks" find "locked", but not "clock". */
+/**
+ * Each wanted word must begin a word of the text: "lock" and "locks" find "locked", but not
+ * "clock".
+ */
 function matches(text, wanted) {
   return wanted.every(word => new RegExp(' ' + beginningOf(word)).test(text));
 }

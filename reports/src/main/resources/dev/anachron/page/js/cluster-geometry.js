@@ -1,4 +1,5 @@
-// Points, boxes and routes of the cluster's picture. A box is given by its centre; a route is a list of points.
+// Points, boxes and routes of the cluster's picture. A box is given by its centre; a route is a
+// list of points.
 
 /**
  * @param {!Point} a

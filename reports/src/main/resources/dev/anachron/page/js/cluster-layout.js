@@ -1,5 +1,5 @@
-// Where the parties stand. Each side of a partition is a column, with its nodes above its clients. The layout depends
-// only on the parties, the sides and the room.
+// Where the parties stand. Each side of a partition is a column, with its nodes above its clients.
+// The layout depends only on the parties, the sides and the room.
 import { boxAt, gap } from './cluster-geometry.js';
 
 /** @type {!Array<!CardSize>} The largest that fits is taken. The style sheet knows them by name. */
@@ -15,9 +15,15 @@ const MARGIN = 12;
 const TITLE = 24;
 const WALL = 12;
 const LEAST_CLIENT_WIDTH = 64;
-/** A ring hides no link behind a node, so it is preferred to a grid with gaps up to this many times as wide. */
+/**
+ * A ring hides no link behind a node, so it is preferred to a grid with gaps up to this many times
+ * as wide.
+ */
 const RING_BONUS = 4;
-/** Raises the two outer nodes of five, whose links to the lower two would be too short for a message. */
+/**
+ * Raises the two outer nodes of five, whose links to the lower two would be too short for a
+ * message.
+ */
 const SHOULDERS = 1.6;
 
 /**
@@ -156,7 +162,8 @@ class Placement {
     if (columns === null) {
       return false;
     }
-    // Clients that reach several sides stand below the end of the line, and their links go around it.
+    // Clients that reach several sides stand below the end of the line, and their links go around
+    // it.
     const neutral = clients.filter(client => !sides.some(side => side.clients.includes(client)));
     const walls = columns.slice(1).map(column => column.x - (column.width + apart) / 2);
     const way = size.clientHeight;
@@ -171,7 +178,8 @@ class Placement {
 
   /**
    * @param {!Array<number>} nodes
-   * @return {!Array<{name: string, nodes: !Array<number>}>} by shard or region; one without a name if not framed
+   * @return {!Array<{name: string, nodes: !Array<number>}>} by shard or region; one without a name
+   *     if not framed
    */
   groupsOf(nodes) {
     const names = nodes.map(node => (this.framed ? this.request.groups[node] : ''));
@@ -246,8 +254,8 @@ function lowest(request, sizes, mostHeight, framed) {
 }
 
 /**
- * If the parties do not fit, the picture gets smaller cards, then more height, then loses its frames, and at last the
- * lines between the sides.
+ * If the parties do not fit, the picture gets smaller cards, then more height, then loses its
+ * frames, and at last the lines between the sides.
  *
  * @param {!LayoutRequest} request
  * @return {!ClusterLayout}

@@ -1,9 +1,13 @@
-// What lies between the parties: links, the marks of cuts, messages, and their names where they hide nothing.
+// What lies between the parties: links, the marks of cuts, messages, and their names where they
+// hide nothing.
 import { boxAt, contains, distance, gap, grown, lengthOf, part, spotAt, touches } from './cluster-geometry.js';
 import { ClusterNetwork } from './cluster-network.js';
 import { ClusterRoutes } from './cluster-routes.js';
 
-/** Healthy links without a message are drawn only up to this many nodes; more would be a net that says nothing. */
+/**
+ * Healthy links without a message are drawn only up to this many nodes; more would be a net that
+ * says nothing.
+ */
 const LINKED_NODES = 5;
 const CUT_SIZES = [26, 18];
 /** The mark of a cut keeps this far from cards if it can, since it would displace their tags. */
@@ -16,7 +20,8 @@ const MOST_LABELS = 12;
  * @param {!Route} route
  * @param {number} along
  * @param {number} step
- * @return {!Array<!Spot>} places on a route that keep clear of its ends, the nearest to the given one first
+ * @return {!Array<!Spot>} places on a route that keep clear of its ends, the nearest to the given
+ *     one first
  */
 function spotsNear(route, along, step) {
   const length = lengthOf(route);
@@ -87,7 +92,8 @@ export class ClusterMarks {
   }
 
   /**
-   * Marks a cut where no other link passes, or at least no working one. Without such a place its dashes must do.
+   * Marks a cut where no other link passes, or at least no working one. Without such a place its
+   * dashes must do.
    *
    * @param {!ClusterLink} link
    * @param {!Array<!ClusterLink>} all

@@ -1,9 +1,13 @@
-// The network at the playhead: which links are cut, the sides of a partition, and the messages in flight.
+// The network at the playhead: which links are cut, the sides of a partition, and the messages in
+// flight.
 import { Access, Fate, NIL, NONE } from './codes.js';
 import { Film } from './film.js';
 import { interiorOf } from './interior.js';
 
-/** A slow or held message leaves its sender as if it needed about this long for this share of its way. */
+/**
+ * A slow or held message leaves its sender as if it needed about this long for this share of its
+ * way.
+ */
 const START_NANOS = 10e6;
 const START_SHARE = 0.35;
 

@@ -7,7 +7,10 @@ import { TERM_COLOURS } from './interior.js';
 const TARGET = 32;
 const RING = 6;
 const PHASES = { 'travels': 'under way', 'waits': 'waiting', 'lost': 'lost', 'arrived': 'arrived' };
-/** The size of a card decides the letters of names, values, roles and a log's terms in pixels, and the lines below the name. */
+/**
+ * The size of a card decides the letters of names, values, roles and a log's terms in pixels, and
+ * the lines below the name.
+ */
 const DETAILS = {
   'large': { name: 25, value: 21, role: 17, term: 16, rows: 4 },
   'medium': { name: 20, value: 17, role: 15, term: 14, rows: 3 },
@@ -176,7 +179,8 @@ export class ClusterPainter {
   }
 
   /**
-   * Above a card: its notes, the number of keys that it omits, and its shard or region unless a frame names that.
+   * Above a card: its notes, the number of keys that it omits, and its shard or region unless a
+   * frame names that.
    *
    * @param {!Array<!PartyState>} states
    * @return {!Array<!CardTag>}
@@ -230,7 +234,8 @@ export class ClusterPainter {
 
   /**
    * @param {!ClusterTraffic} traffic
-   * @return {!Sketch} the links, and the ways of messages that are lost or belong to the story's step
+   * @return {!Sketch} the links, and the ways of messages that are lost or belong to the story's
+   *     step
    */
   links(traffic) {
     const links = traffic.links.flatMap(({ from, to, condition, route }) => [

@@ -86,7 +86,10 @@ export class ClusterParties {
     return STANDING.includes(inside.roleKind(party, at)) ? 'stands' : '';
   }
 
-  /** Finds the last column of a log. Logs whose ends overlap share their columns, so that equal entries stand at equal places. */
+  /**
+   * Finds the last column of a log. Logs whose ends overlap share their columns, so that equal
+   * entries stand at equal places.
+   */
   lastColumn(/** number */ last, /** number */ at) {
     return Array.from(this.inside.logs.keys(), node => this.inside.last(node, at)).filter(end => end >= last).sort((a, b) => b - a)
       .reduce((column, end) => (end > column - LOG_ENTRIES ? column : end));
@@ -140,7 +143,8 @@ export class ClusterParties {
   }
 
   /**
-   * A node with neither data nor epochs, such as a lock service, lists its most important field first.
+   * A node with neither data nor epochs, such as a lock service, lists its most important field
+   * first.
    *
    * @param {number} node
    * @param {number} at

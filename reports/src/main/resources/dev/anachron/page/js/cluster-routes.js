@@ -1,4 +1,5 @@
-// The way of each link: past all other parties, and across a partition's line only if that line cuts it.
+// The way of each link: past all other parties, and across a partition's line only if that line
+// cuts it.
 import { between, boxAt, contains, curve, distance, grown, lengthOf, part, spotAt, touches } from './cluster-geometry.js';
 
 const CLEARANCE = 8;

@@ -1,5 +1,6 @@
-// The cluster at the playhead. This view reads the state (cluster-parties, cluster-network), places it (cluster-layout,
-// cluster-routes, cluster-marks) and paints it (cluster-paint, cluster-elements).
+// The cluster at the playhead. This view reads the state (cluster-parties, cluster-network), places
+// it (cluster-layout, cluster-routes, cluster-marks) and paints it (cluster-paint,
+// cluster-elements).
 import { clusterLayout } from './cluster-layout.js';
 import { ClusterMarks } from './cluster-marks.js';
 import { ClusterNetwork, clusterFlights, messageLabel } from './cluster-network.js';
@@ -66,7 +67,8 @@ class ClusterView {
     this.parties = new ClusterParties(film);
     /** @type {?{key: string, marks: !ClusterMarks}} */
     this.placed = null;
-    // A view of another film takes over the elements, so the focus stays and the parties glide to their new places.
+    // A view of another film takes over the elements, so the focus stays and the parties glide to
+    // their new places.
     this.figure = /** @type {!HTMLElement} */ (box.querySelector('.cluster') || box.appendChild(document.createElement('figure')));
     this.figure.className = 'cluster';
     box.parentElement.querySelectorAll('.marks [data-of]').forEach(legend => {
@@ -94,7 +96,10 @@ class ClusterView {
     return selection !== null && selection.film === this.film && selection.kind === kind && selection.id === id;
   }
 
-  /** @return {{messages: !Set<number>, parties: !Set<number>, key: string}} what the story's step is about, if one is shown */
+  /**
+   * @return {{messages: !Set<number>, parties: !Set<number>, key: string}} what the story's step is
+   *     about, if one is shown
+   */
   subject() {
     const { film, stage: { cast, at } } = this;
     if (cast === null || cast.film !== film) {

@@ -1,4 +1,5 @@
-// The text in the editor, whether it runs or not. Entries of the browser's history name their draft in their notes.
+// The text in the editor, whether it runs or not. Entries of the browser's history name their draft
+// in their notes.
 import { address } from './address.js';
 import { recall, remember } from './tab.js';
 
@@ -8,7 +9,10 @@ export class Draft {
     this.name = name;
     /** @type {?string} null until the reader types */
     this.text = recall(name)?.text ?? null;
-    /** @type {(!Work|undefined)} the work in which the reader began to type, and whose origin the text shares */
+    /**
+     * @type {(!Work|undefined)} the work in which the reader began to type, and whose origin the
+     *     text shares
+     */
     this.from = recall(name)?.from;
   }
 
@@ -19,7 +23,8 @@ export class Draft {
   }
 
   /**
-   * The draft of this entry of the history. A new entry goes on with the last draft if it shows the same scenario, or if its address names none.
+   * The draft of this entry of the history. A new entry goes on with the last draft if it shows the
+   * same scenario, or if its address names none.
    *
    * @param {string} yaml
    * @return {!Draft}

@@ -1,4 +1,5 @@
-// Makes elements, and brings them up to date instead of replacing them, so that they keep the focus and can be clicked while they move.
+// Makes elements, and brings them up to date instead of replacing them, so that they keep the focus
+// and can be clicked while they move.
 
 const SVG_TAGS = ['svg', 'path', 'rect'];
 const PROPERTIES = ['onclick', 'onchange', 'oninput', 'checked', 'selected', 'disabled', 'value'];
@@ -32,7 +33,8 @@ function update(element, sketch) {
 }
 
 /**
- * Gives an element these children. Each is recognised by its {@code key}, or else by its class or tag.
+ * Gives an element these children. Each is recognised by its {@code key}, or else by its class or
+ * tag.
  *
  * @param {!Element} parent
  * @param {!Array<!Sketch>} sketches

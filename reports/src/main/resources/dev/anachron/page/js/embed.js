@@ -1,4 +1,5 @@
-// One run in someone else's page: only the cluster and its player. The address is #embed, or #embed=VARIANT@2.5s.
+// One run in someone else's page: only the cluster and its player. The address is #embed, or
+// #embed=VARIANT@2.5s.
 import { address } from './address.js';
 import { clusterView } from './cluster.js';
 import { make, patch } from './elements.js';

@@ -1,6 +1,8 @@
 // The simulator in the page. It computes in workers, so that the page never waits for it.
 
-/** How long a call that is no longer wanted may go on; to start a worker again takes about as long. */
+/**
+ * How long a call that is no longer wanted may go on; to start a worker again takes about as long.
+ */
 const GRACE_MILLIS = 1000;
 /** A call that takes longer is stopped. */
 const LONGEST_MILLIS = 120000;
@@ -103,8 +105,8 @@ function work() {
   }
 
   /**
-   * Unpacks LZMA with a known length, by the LZMA specification of Igor Pavlov. A third smaller than what browsers
-   * can unpack themselves.
+   * Unpacks LZMA with a known length, by the LZMA specification of Igor Pavlov. A third smaller
+   * than what browsers can unpack themselves.
    *
    * @param {Uint8Array} packed with the header of a .lzma file
    * @returns {Uint8Array}
@@ -270,8 +272,9 @@ function work() {
   }
 
   /**
-   * A browser with these functions rejects a module that imports one with a wrong type (MDN, "WebAssembly JavaScript
-   * builtins"). Listing the engine's imports would be simpler, but throws in WebKit.
+   * A browser with these functions rejects a module that imports one with a wrong type (MDN,
+   * "WebAssembly JavaScript builtins"). Listing the engine's imports would be simpler, but throws
+   * in WebKit.
    *
    * @suppress {checkTypes} the type checker does not know the option for built-in functions
    */
@@ -399,7 +402,10 @@ function prepared(holder) {
   });
 }
 
-/** Loads the engine in JavaScript, which a site has for browsers in which the other one does not start. */
+/**
+ * Loads the engine in JavaScript, which a site has for browsers in which the other one does not
+ * start.
+ */
 function loaded(file) {
   return new Promise((resolve, reject) => {
     const script = document.createElement('script');
@@ -585,8 +591,8 @@ window.anachron = {
    *
    * @param {string} yaml the scenario
    * @param {!Changes=} changes
-   * @returns {!Promise<{html: string, scenario: string, films: !Array<string>}>} the body of the report, the seed, text and knobs of
-   *   the scenario, and each film; the latter as JSON
+   * @returns {!Promise<{html: string, scenario: string, films: !Array<string>}>} the body of the
+   *   report, the seed, text and knobs of the scenario, and each film; the latter as JSON
    */
   page (yaml, changes) {
     return latest('page', yaml, changes || {})

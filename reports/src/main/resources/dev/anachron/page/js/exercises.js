@@ -109,7 +109,8 @@ class Exercises {
       task.goals.replaceChildren();
       simulator.attempt(experiment.request(), task.exercise.text, experiment.original.yaml)
         .then(attempt => experimentFragment(experiment).then(changes => {
-          // A solution from a link stays someone else's through every change that still solves the task.
+          // A solution from a link stays someone else's through every change that still solves the
+          // task.
           if (!attempt.solved || isOwnSolution('#' + changes)) {
             keepOrigin(work, experiment.borrowed(work).filter(number => number !== task.number));
           }
@@ -150,7 +151,10 @@ class Exercises {
     }
   }
 
-  /** Offers the next lesson when all is solved, and keeps the verdict in sight of a reader who is in the editor. */
+  /**
+   * Offers the next lesson when all is solved, and keeps the verdict in sight of a reader who is in
+   * the editor.
+   */
   update() {
     this.ways.hidden = this.tasks.some(task => task.item.className !== 'solved');
     if (this.editor.contains(document.activeElement)) {

@@ -61,7 +61,10 @@ class Experiment {
     /** Ends when the fragment has the latest change. */
     this.packing = Promise.resolve();
     this.draft = new Draft();
-    /** @type {function(boolean)} tells a link whether its run is shown, or the reader has changed something first */
+    /**
+     * @type {function(boolean)} tells a link whether its run is shown, or the reader has changed
+     *     something first
+     */
     this.arrived = () => {};
     this.cancel = new AbortController();
   }
@@ -97,7 +100,10 @@ class Experiment {
     return { yaml: this.yaml, sets: this.linked ?? Array.from(this.turned, set => set.join('=')) };
   }
 
-  /** @return {!Array<number>} the tasks for which some work is someone else's: all, if it was not made in this browser */
+  /**
+   * @return {!Array<number>} the tasks for which some work is someone else's: all, if it was not
+   *     made in this browser
+   */
   borrowed(/** !Work */ work) {
     const isStart = work.yaml === this.original.yaml && work.sets.length === 0;
     return isStart ? [] : originOf(work) ?? this.original.exercises.map((unused, i) => i + 1);
@@ -197,7 +203,8 @@ class Experiment {
   }
 
   /**
-   * Leaves the reader's work in an entry of the history, to which Undo and the browser's Back return.
+   * Leaves the reader's work in an entry of the history, to which Undo and the browser's Back
+   * return.
    *
    * @param {string} fragment leads to that work
    */
@@ -320,7 +327,8 @@ class Experiment {
   }
 
   /**
-   * Takes the seed and the text of the run that is shown, and the knobs of an edited scenario, turned as a link says.
+   * Takes the seed and the text of the run that is shown, and the knobs of an edited scenario,
+   * turned as a link says.
    *
    * @param {?} scenario as in dev.anachron.browser.Workbench.Page
    */
@@ -359,7 +367,10 @@ class Experiment {
     this.call = call;
     const film = session.stage && session.stage.film;
     const several = session.stage && session.stage.films.length > 1 && !this.isEdited();
-    /** All variants, as soon as the reader rests: while a slider moves, each of its places is a change. */
+    /**
+     * All variants, as soon as the reader rests: while a slider moves, each of its places is a
+     * change.
+     */
     const whole = compute => rest().then(() => number === this.wanted ? compute(this.request(), call.signal) : null);
     const beside = several && simulator.several() ? whole(simulator.pageBeside) : null;
     if (beside) {

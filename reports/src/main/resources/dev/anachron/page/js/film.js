@@ -122,7 +122,10 @@ export class Film {
     return lastNotAbove(this.events.at, nanos);
   }
 
-  /** @return {number} the step of the story that a moment alone stands for: the first of the latest ones; -1 before the story */
+  /**
+   * @return {number} the step of the story that a moment alone stands for: the first of the latest
+   *     ones; -1 before the story
+   */
   stepAt(/** number */ nanos) {
     // A link rounds its moment to microseconds.
     const latest = this.story.filter(one => one.atNanos <= nanos + 500).pop();
@@ -168,7 +171,9 @@ export class Film {
     return this.reigns.some(reign => reign.party === party && reign.outvotedNanos <= nanos && nanos < reign.toNanos);
   }
 
-  /** The row of the operation that a message of a client belongs to; -1 when it is between nodes. */
+  /**
+   * The row of the operation that a message of a client belongs to; -1 when it is between nodes.
+   */
   operationOf(message) {
     return this.rowOf.get(this.messages.operation[message]) ?? NONE;
   }
@@ -181,7 +186,10 @@ export class Film {
       && this.operations.returned[row] === this.messages.ended[message];
   }
 
-  /** What a client's message says in a word: {@code read}, {@code write 9202}, {@code 8102}, {@code done}. */
+  /**
+   * What a client's message says in a word: {@code read}, {@code write 9202}, {@code 8102},
+   * {@code done}.
+   */
   shortText(message) {
     const row = this.operationOf(message);
     if (row === NONE) {
@@ -247,7 +255,10 @@ export class Film {
     return spans;
   }
 
-  /** So many of these clients; those that the story is about and those with wrong answers come first. */
+  /**
+   * So many of these clients; those that the story is about and those with wrong answers come
+   * first.
+   */
   foremost(clients, most) {
     const told = new Set(this.story.map(sentence => sentence.operation));
     const first = new Set();

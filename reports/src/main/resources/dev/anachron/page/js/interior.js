@@ -125,7 +125,9 @@ class Interior {
     return STOPS.get(this.value(party, 'process', nanos)) || this.value(party, 'role', nanos);
   }
 
-  /** The name of its dev.anachron.spi.RoleKind; empty for OTHER, and while its process does not run. */
+  /**
+   * The name of its dev.anachron.spi.RoleKind; empty for OTHER, and while its process does not run.
+   */
   roleKind(party, nanos) {
     return STOPS.has(this.value(party, 'process', nanos)) ? '' : this.value(party, 'role kind', nanos);
   }

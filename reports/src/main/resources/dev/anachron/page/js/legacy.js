@@ -42,7 +42,10 @@ function answers({ messages, operations, words }, done) {
   });
 }
 
-/** For each message, the operation that its client waited for. In these films each connection is a party. */
+/**
+ * For each message, the operation that its client waited for. In these films each connection is a
+ * party.
+ */
 function awaited({ messages, operations }) {
   const latest = new Map();
   let next = 0;

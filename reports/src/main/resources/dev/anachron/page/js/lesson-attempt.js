@@ -1,4 +1,5 @@
-// A reader's way through one lesson. A question counts only until its answer has been shown, and answers from a link never do.
+// A reader's way through one lesson. A question counts only until its answer has been shown, and
+// answers from a link never do.
 import { forgetLesson, keepLesson, keepScore, lessonOf, resultOf } from './progress.js';
 
 /** Takes the place of a choice if the answer was shown without one. */
@@ -27,7 +28,10 @@ export class LessonAttempt {
     });
   }
 
-  /** @return {string} names a question by its words too, since the author may change the lesson later */
+  /**
+   * @return {string} names a question by its words too, since the author may change the lesson
+   *     later
+   */
   key(/** number */ number) {
     return number + ' ' + this.steps[number].ask;
   }
@@ -74,7 +78,10 @@ export class LessonAttempt {
     return resultOf(this.name)?.text ?? '';
   }
 
-  /** A card is on the screen. If it shows an answer for the first time, only the reader's own right choice earns the point. */
+  /**
+   * A card is on the screen. If it shows an answer for the first time, only the reader's own right
+   * choice earns the point.
+   */
   see(/** number */ number) {
     const { first } = lessonOf(this.name);
     // A score that was stored without its answers is final.
@@ -84,7 +91,8 @@ export class LessonAttempt {
       first[this.key(number)] = choices[this.own.get(number)] === answer;
       keepLesson(this.name, { first });
     }
-    // The score begins at the end of a round, and then follows the answers to the questions that were still open.
+    // The score begins at the end of a round, and then follows the answers to the questions that
+    // were still open.
     const isDue = (number === this.steps.length && this.linked.size === 0) || this.score() !== '';
     if (isDue && this.steps.some((step, i) => step.ask && this.key(i) in first)) {
       keepScore(this.name, this.title, this.outOfAll(i => first[this.key(i)] === true, i => !(this.key(i) in first)));

@@ -3,7 +3,10 @@ import { NIL } from './codes.js';
 import { sketch } from './elements.js';
 import { Film } from './film.js';
 
-/** A lane for each client, with a bar from each request to its answer. No colour gives a verdict away. */
+/**
+ * A lane for each client, with a bar from each request to its answer. No colour gives a verdict
+ * away.
+ */
 function operationBars(/** !Film */ film, /** number */ at, /** !Array<number> */ points) {
   const { client, invoked, returned, call, result, outcome } = film.operations;
   const length = Math.min(film.endNanos, Math.max(...returned)) - invoked[0];

@@ -1,4 +1,5 @@
-// Plays a step of a lesson. Each hop of a message takes equally long, and so does each pause between messages.
+// Plays a step of a lesson. Each hop of a message takes equally long, and so does each pause
+// between messages.
 import { messageLabel } from './cluster-network.js';
 import { Stage } from './stage.js';
 

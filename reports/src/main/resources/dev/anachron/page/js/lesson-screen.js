@@ -102,7 +102,10 @@ export class LessonScreen {
     this.go(this.number);
   }
 
-  /** Shows a step that the reader asked for. Opening a link is no such step, and so leaves the reader's place as it is. */
+  /**
+   * Shows a step that the reader asked for. Opening a link is no such step, and so leaves the
+   * reader's place as it is.
+   */
   go(/** number */ number) {
     this.attempt?.moveTo(number);
     this.show(number);
@@ -180,7 +183,10 @@ export class LessonScreen {
     }
   }
 
-  /** @return {?Sketch} the main button of the last card; a double click on Next must not skip the score */
+  /**
+   * @return {?Sketch} the main button of the last card; a double click on Next must not skip the
+   *     score
+   */
   onward() {
     const { links: [link], leave } = this.plan;
     return link ? sketch('a', { class: 'main next', href: link.href, onclick: event => { if (event.detail > 1) { event.preventDefault(); } } }, link.textContent)

@@ -14,7 +14,8 @@ export function onwardLinks() {
 }
 
 /**
- * The address names the step, {@code #7}, and the browser keeps the reader's choices. A link may bring choices, too: {@code #7&5=0&6=1}.
+ * The address names the step, {@code #7}, and the browser keeps the reader's choices. A link may
+ * bring choices, too: {@code #7&5=0&6=1}.
  *
  * @param {!Array<!Film>} films
  * @param {!Array<!LessonStep>} steps
@@ -66,8 +67,8 @@ function lessonFilm(/** !Stage */ stage) {
 }
 
 /**
- * Only a course's own questions are kept under the name of their page, since all reports have the same name, and a variant or a
- * change brings other questions.
+ * Only a course's own questions are kept under the name of their page, since all reports have the
+ * same name, and a variant or a change brings other questions.
  *
  * @param {!Stage} stage
  * @param {!Array<!LessonStep>} steps

@@ -1,10 +1,14 @@
-// The address holds the experiment: its changes, the variant and the moment. What a stranger's address says is data.
+// The address holds the experiment: its changes, the variant and the moment. What a stranger's
+// address says is data.
 import { decodeBase64 } from './film.js';
 
 const LONGEST = 100000;
 /** The format of the scenario in a link, as in dev.anachron.result.ScenarioHeader. */
 export const FORMAT = 5;
-/** The variant, its moment and its step, as in {@code variant-1@2.196114s/9}. Changes follow, each after an &. */
+/**
+ * The variant, its moment and its step, as in {@code variant-1@2.196114s/9}. Changes follow, each
+ * after an &.
+ */
 const PLACE = /^(?:(variant-\d+)|([^@&]+)@(\d+(?:\.\d+)?)s(?:\/(\d+))?)?$/;
 
 function base64(bytes) {
@@ -87,7 +91,10 @@ function decoded(text) {
   }
 }
 
-/** @return {{head: ?Array<string>, parts: !Array<string>}} the head is null if the fragment is not about a run */
+/**
+ * @return {{head: ?Array<string>, parts: !Array<string>}} the head is null if the fragment is not
+ *     about a run
+ */
 function split(/** string */ fragment) {
   const [first, ...parts] = fragment.slice(1).split('&');
   const head = PLACE.exec(decoded(first));
@@ -108,8 +115,8 @@ export function readPlace(fragment) {
 }
 
 /**
- * Reads the changes in an address: a promise of {yaml, seed, sets, refused}, where refused tells in words what it says
- * and this page does not do.
+ * Reads the changes in an address: a promise of {yaml, seed, sets, refused}, where refused tells in
+ * words what it says and this page does not do.
  */
 export function readLink(fragment) {
   const found = { yaml: null, seed: null, complete: false, sets: [], refused: [] };

@@ -53,8 +53,8 @@ export function logGrid(box, film, stage) {
   }
 
   /**
-   * The end of the longest log is in sight. Where another one ends long before, its end is in sight,
-   * too, and what lies between is left out: 0 is a gap.
+   * The end of the longest log is in sight. Where another one ends long before, its end is in
+   * sight, too, and what lies between is left out: 0 is a gap.
    */
   function scroll(width) {
     let last = 0;

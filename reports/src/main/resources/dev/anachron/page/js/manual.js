@@ -122,7 +122,10 @@ function show() {
   found.forEach(section => { list.appendChild(result(section, wanted)); });
 }
 
-/** Marks the words in the section that a result led to, and scrolls to the first, since tables can be long. */
+/**
+ * Marks the words in the section that a result led to, and scrolls to the first, since tables can
+ * be long.
+ */
 function markSection() {
   const wanted = terms(address.parameter('mark'));
   const heading = article.querySelector(':target');
@@ -161,7 +164,8 @@ document.addEventListener('keydown', event => {
     first.click();
   }
 });
-// A link within this page loads nothing, so the article must come back before the browser scrolls to it.
+// A link within this page loads nothing, so the article must come back before the browser scrolls
+// to it.
 document.addEventListener('click', event => {
   const link = /** @type {?HTMLAnchorElement} */ (/** @type {!Element} */ (event.target).closest('a'));
   if (link && address.isHere(link)) {

@@ -1,4 +1,5 @@
-// "How often?" runs a variant with many seeds, as a sweep does, and counts the failures that the page shows.
+// "How often?" runs a variant with many seeds, as a sweep does, and counts the failures that the
+// page shows.
 import { button, make, patch, press, sketch } from './elements.js';
 import { inTurn, shareText } from './outcomes.js';
 import { session } from './session.js';

@@ -47,7 +47,10 @@ export function inTurn(items, signal, act) {
   return items.reduce((before, item) => before.then(whenIdle).then(() => signal.aborted ? null : act(item)), Promise.resolve());
 }
 
-/** Runs one variant for every value of each knob, and calls back with what came out for the subject, if one is given. */
+/**
+ * Runs one variant for every value of each knob, and calls back with what came out for the subject,
+ * if one is given.
+ */
 export function survey(experiment, variant, subject, signal, tell) {
   let slow = 0; // the first run starts the simulator, which takes its time
   const jobs = [];

@@ -208,8 +208,8 @@ export function landInFold() {
 }
 
 /**
- * Scrolls to an element and keeps it in its place while drawings above it get their height, until the reader moves
- * the page by hand.
+ * Scrolls to an element and keeps it in its place while drawings above it get their height, until
+ * the reader moves the page by hand.
  */
 export function land(element) {
   const held = new AbortController();
@@ -250,7 +250,10 @@ function turnTo(anchor) {
   }
 }
 
-/** A link within the page leads to its section. A card only changes the picture above it, so the page stays. */
+/**
+ * A link within the page leads to its section. A card only changes the picture above it, so the
+ * page stays.
+ */
 function lands(signal) {
   document.addEventListener('click', event => {
     const link = event.target.closest('a[href^="#"]');

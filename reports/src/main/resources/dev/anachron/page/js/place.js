@@ -1,4 +1,5 @@
-// Keeps the address up to date with the report: variant, moment, step, part and changes. link.js reads that form.
+// Keeps the address up to date with the report: variant, moment, step, part and changes. link.js
+// reads that form.
 import { address } from './address.js';
 import { momentText } from './film.js';
 import { session } from './session.js';
@@ -7,7 +8,10 @@ import { Stage } from './stage.js';
 /** Browsers limit how often a page may change its address. */
 const REST = 250;
 
-/** The address is left as it is until {@link view} gives something else, so an untouched page never changes it. */
+/**
+ * The address is left as it is until {@link view} gives something else, so an untouched page never
+ * changes it.
+ */
 let settled = '';
 /** The part of the page that the reader went to after the player last moved. */
 let part = '';

@@ -8,7 +8,10 @@ const SOLVED = 'anachron-solved';
 const RESULTS = 'anachron-results';
 /** This key stores each lesson's answers, and where the reader left it. */
 const LESSONS = 'anachron-lessons';
-/** This key stores where the work on exercises came from, by a hash of that work, so that every tab knows it until a reset. */
+/**
+ * This key stores where the work on exercises came from, by a hash of that work, so that every tab
+ * knows it until a reset.
+ */
 const ORIGINS = 'anachron-origins';
 /** A browser may refuse to remember anything; then results last as long as the page. */
 const unsaved = new Map();
@@ -68,7 +71,10 @@ export function keepSolution(lesson, number, title, fragment) {
   put(RESULTS, `${lesson} ${number}`, { title, text: 'solved', link: address.file() + fragment });
 }
 
-/** @return {!Array<string>} the fragments of the solutions that were found on this page, the latest last */
+/**
+ * @return {!Array<string>} the fragments of the solutions that were found on this page, the latest
+ *     last
+ */
 function ownSolutions() {
   const page = address.file();
   return Object.values(read(RESULTS)).map(result => String(result?.link)).filter(link => link.startsWith(page + '#')).map(link => link.slice(page.length));
@@ -84,17 +90,26 @@ function hashOf(/** !Object */ work) {
   return String(Array.from(address.file() + JSON.stringify(work)).reduce((hash, sign) => (hash * 131 + sign.charCodeAt(0)) % (2 ** 45 - 55), 0));
 }
 
-/** Notes for which tasks some work on this page is someone else's: for none, if it is the reader's own. */
+/**
+ * Notes for which tasks some work on this page is someone else's: for none, if it is the reader's
+ * own.
+ */
 export function keepOrigin(/** !Object */ work, /** !Array<number> */ borrowed) {
   put(ORIGINS, hashOf(work), borrowed);
 }
 
-/** @return {(!Array<number>|undefined)} what {@link keepOrigin} noted; undefined for work that this browser has not seen */
+/**
+ * @return {(!Array<number>|undefined)} what {@link keepOrigin} noted; undefined for work that this
+ *     browser has not seen
+ */
 export function originOf(/** !Object */ work) {
   return read(ORIGINS)[hashOf(work)];
 }
 
-/** An exercise opens with its latest solution, unless the address or an earlier visit of this entry says otherwise. */
+/**
+ * An exercise opens with its latest solution, unless the address or an earlier visit of this entry
+ * says otherwise.
+ */
 export function reopenSolution() {
   const latest = ownSolutions().pop();
   if (latest && address.fragment() === '' && Object.keys(address.notes()).length === 0) {

@@ -6,8 +6,8 @@ import { Stage } from './stage.js';
 const BEFORE = 2e6;
 
 /**
- * The author's questions about this variant and then about the others, since only those are certain to be about
- * the topic. A variant without any gets derived ones.
+ * The author's questions about this variant and then about the others, since only those are certain
+ * to be about the topic. A variant without any gets derived ones.
  *
  * @param {!Stage} stage
  */
@@ -62,7 +62,8 @@ function written(film) {
 }
 
 /**
- * Questions about elections. The first leader may be set by the scenario, so there is none about it.
+ * Questions about elections. The first leader may be set by the scenario, so there is none about
+ * it.
  *
  * @param {!Film} film
  */

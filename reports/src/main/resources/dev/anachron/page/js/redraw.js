@@ -1,4 +1,5 @@
-// Puts a page that was just computed in the place of this one, around the reader, who stays where he is.
+// Puts a page that was just computed in the place of this one, around the reader, who stays where
+// he is.
 import { make } from './elements.js';
 import { readFilms } from './film.js';
 import { session } from './session.js';
@@ -6,7 +7,10 @@ import { startPage, stopPage } from './start.js';
 
 const PARTS = ['header.answer', 'main', '#legend'];
 
-/** The parts that a change can take from a page, what follows them, and the sentence that then replaces them. */
+/**
+ * The parts that a change can take from a page, what follows them, and the sentence that then
+ * replaces them.
+ */
 const ABSENT = [
   { parts: '#overview', next: '#numbers, .variant', why: 'There is no overview, since no client’s workload sent a request in this run.' },
   { parts: '#compared', next: '.variant', why: 'The variants are not compared in a chart. That needs two variants, a fault, and requests from a workload.' },

@@ -1,10 +1,14 @@
-// Saves files, and gives each picture that has a name in data-picture a button that saves it as PNG.
+// Saves files, and gives each picture that has a name in data-picture a button that saves it as
+// PNG.
 
 /** As wide as the pictures in the folder of a result. */
 const WIDTH_PIXELS = 1920;
 /** Some drawings reach a little beyond their box. */
 const MARGIN_SHARE = 0.01;
-/** What the page's style may set in a drawing. They become attributes, since the page's policy forbids inline styles. */
+/**
+ * What the page's style may set in a drawing. They become attributes, since the page's policy
+ * forbids inline styles.
+ */
 const ATTRIBUTES = ['color', 'opacity', 'fill', 'fill-opacity', 'stroke', 'stroke-opacity', 'stroke-width', 'stroke-dasharray',
   'stroke-linecap', 'stroke-linejoin', 'paint-order', 'font-family', 'font-size', 'font-style', 'font-weight', 'text-anchor'];
 /** SVG has no attributes for these. */

@@ -1,10 +1,12 @@
-// The modules share what is open on the page. Each type lists only the members that other modules may use.
+// The modules share what is open on the page. Each type lists only the members that other modules
+// may use.
 import { Stage } from './stage.js';
 
 /**
  * @typedef {{running: boolean, fragment: string, packing: !Promise<?>, draft: {name: string},
- *   isOriginal: function(): boolean, follow: function(string): !Promise<boolean>, suspend: function(), resume: function(),
- *   original: {yaml: string, challenge: (!Challenge|undefined), idle: (!IdleClusters|undefined)},
+ *   isOriginal: function(): boolean, follow: function(string): !Promise<boolean>,
+ *   suspend: function(), resume: function(), original: {yaml: string,
+ *   challenge: (!Challenge|undefined), idle: (!IdleClusters|undefined)},
  *   request: function(): {yaml: string, sets: !Array<string>, seed: (string|undefined)}}}
  */
 let SharedExperiment;

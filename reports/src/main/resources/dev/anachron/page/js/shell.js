@@ -10,7 +10,10 @@ export function posixWord(word) {
   return /^[\w./=:,%+@-]+$/.test(word) ? word : "'" + word.replace(/'/g, "'\\''") + "'";
 }
 
-/** A word for the command prompt of Windows, which sees quotes its own way; null if it would change the word. */
+/**
+ * A word for the command prompt of Windows, which sees quotes its own way; null if it would change
+ * the word.
+ */
 function windows(word) {
   if (/^[\w./:+@-]+$/.test(word) || /^[\w.-]+=[\w./:+@-]+$/.test(word)) {
     return word;

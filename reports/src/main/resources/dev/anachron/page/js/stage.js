@@ -62,7 +62,8 @@ export class Stage {
    * Moves the playhead to a moment.
    *
    * @param {number} nanos
-   * @param {{film: (!Film|undefined), selection: (?Chosen|undefined), event: (number|undefined)}=} what
+   * @param {{film: (!Film|undefined), selection: (?Chosen|undefined), event: (number|undefined)}=}
+   *     what
    */
   go(nanos, what) {
     what = what || {};
@@ -222,7 +223,8 @@ export class Stage {
 
   /**
    * @param {boolean} playing
-   * @param {boolean=} resting whether slow motion rests at each step of the story, so that it can be read
+   * @param {boolean=} resting whether slow motion rests at each step of the story, so that it can
+   *     be read
    */
   play(playing, resting) {
     this.playing = playing;

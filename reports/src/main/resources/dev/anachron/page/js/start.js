@@ -31,7 +31,8 @@ function watchTheme(stage, signal) {
 }
 
 /**
- * Views are drawn while they are on the screen, or nearly. The returned function draws the view in any case.
+ * Views are drawn while they are on the screen, or nearly. The returned function draws the view in
+ * any case.
  *
  * @param {!Film} film
  * @param {!Stage} stage
@@ -165,7 +166,8 @@ function linkBlamed(section, film, stage, signal) {
 }
 
 /**
- * The page shows the variant whose events are stepped through, without the panels that would be empty.
+ * The page shows the variant whose events are stepped through, without the panels that would be
+ * empty.
  *
  * @param {!Stage} stage
  * @param {!AbortSignal} signal
@@ -225,12 +227,14 @@ export function stopPage() {
  * order. Without films there is no player.
  *
  * @param {!Array<!Film>} films
- * @param {function(!Stage)=} open brings the stage where it shall be; without it the address does, or else the story
+ * @param {function(!Stage)=} open brings the stage where it shall be; without it the address does,
+ *     or else the story
  */
 export function startPage(films, open) {
   stopPage();
   const signal = life.signal;
-  // First, since furnishing measures the page, and without a player its still drawings would be laid out for that.
+  // First, since furnishing measures the page, and without a player its still drawings would be
+  // laid out for that.
   document.documentElement.classList.toggle('live', films.length > 0);
   furnish(signal);
   if (films.length === 0) {

@@ -1,4 +1,5 @@
-// What each node says of itself at the playhead: a card each, the logs side by side, and the objects.
+// What each node says of itself at the playhead: a card each, the logs side by side, and the
+// objects.
 import { Film } from './film.js';
 import { compareVersions, interiorOf } from './interior.js';
 import { logGrid } from './loggrid.js';

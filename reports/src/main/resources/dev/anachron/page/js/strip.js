@@ -110,11 +110,10 @@ function tickText(ticks, length) {
 
 /**
  * Makes one. What: {
- *   height(): how high the drawing is,
- *   draw(context, x, frame): draws; x is the scale from nanoseconds, frame {left, right, height, colours},
- *   hit(x, y, scale): what is there, as a selection with its moment {kind, id, at}, or null,
- *   tell(): what is to be seen, in words,
- *   key(): what the drawing depends on besides span, size and selection }
+ *   height(): how high the drawing is, draw(context, x, frame): draws; x is the scale from
+ *   nanoseconds, frame {left, right, height, colours}, hit(x, y, scale): what is there, as a
+ *   selection with its moment {kind, id, at}, or null, tell(): what is to be seen, in words, key():
+ *   what the drawing depends on besides span, size and selection }
  *
  * @param {!Film} film
  * @param {!Stage} stage

@@ -1,4 +1,5 @@
-// What this tab remembers of a page across reloads. It is for work that changes too often for the address.
+// What this tab remembers of a page across reloads. It is for work that changes too often for the
+// address.
 import { address } from './address.js';
 
 const KEY = 'anachron-tab ' + address.path();

@@ -34,7 +34,8 @@ export class ActionPanel {
   /**
    * @param {string} key
    * @param {!Array<!Offer>} offers
-   * @return {!Array<!Sketch>} a row for each command, with a button for each node, and one row for all else
+   * @return {!Array<!Sketch>} a row for each command, with a button for each node, and one row for
+   *     all else
    */
   rows(key, offers) {
     const row = (/** string */ name, /** !Array<!Offer> */ some) => sketch('p', { key: key + name, class: 'row' }, [

@@ -1,4 +1,5 @@
-// The tab remembers each run that was taken over, with all its steps, for Undo after a reload and for another take-over.
+// The tab remembers each run that was taken over, with all its steps, for Undo after a reload and
+// for another take-over.
 import { recall, remember } from './tab.js';
 
 /**

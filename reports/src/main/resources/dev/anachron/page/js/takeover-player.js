@@ -1,4 +1,5 @@
-// The bar that moves the playhead of a run that was taken over. Unlike the page's, it names no later event.
+// The bar that moves the playhead of a run that was taken over. Unlike the page's, it names no
+// later event.
 import { button, sketch } from './elements.js';
 import { secondsText } from './film.js';
 import { speedText, SPEEDS, Stage } from './stage.js';

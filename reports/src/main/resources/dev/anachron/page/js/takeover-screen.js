@@ -1,4 +1,5 @@
-// The screen of a run that was taken over. It covers the report, which is about another run and tells its end.
+// The screen of a run that was taken over. It covers the report, which is about another run and
+// tells its end.
 import { address } from './address.js';
 import { clusterView } from './cluster.js';
 import { saveScenario } from './editor.js';
@@ -197,7 +198,10 @@ export class TakeOverScreen {
     this.timer = setTimeout(() => this.write(), this.written === run.plan() ? 250 : 0);
   }
 
-  /** On a small screen, a broken promise or a reached goal would be above the actions and out of sight. */
+  /**
+   * On a small screen, a broken promise or a reached goal would be above the actions and out of
+   * sight.
+   */
   showNews() {
     if (this.run.isCurrent()) {
       const news = Number(this.run.isReached()) + Number(!this.run.plain && this.run.moment().promises.some(one => one.status === 'invalid'));
@@ -212,7 +216,8 @@ export class TakeOverScreen {
   write() {
     const run = this.run;
     this.keep();
-    // Only a new plan gets an origin, so that leaving the page does not undo a reset of the results.
+    // Only a new plan gets an origin, so that leaving the page does not undo a reset of the
+    // results.
     if (this.challenge && this.written !== run.plan() && run.isOwn()) {
       keepOrigin(run.plan(), []);
     }
@@ -224,7 +229,9 @@ export class TakeOverScreen {
     });
   }
 
-  /** What came with a link is not kept, so it displaces nothing until the reader acts without it. */
+  /**
+   * What came with a link is not kept, so it displaces nothing until the reader acts without it.
+   */
   keep() {
     const run = this.run;
     if (run?.isOwn() && (run.borrowed.length === 0 || run.plan().actions.length > 0)) {

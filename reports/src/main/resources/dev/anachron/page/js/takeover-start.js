@@ -1,4 +1,5 @@
-// The ways into a run that is taken over: the player, a link, an exercise, and the playground's idle clusters.
+// The ways into a run that is taken over: the player, a link, an exercise, and the playground's
+// idle clusters.
 import { address } from './address.js';
 import { make, press } from './elements.js';
 import { place } from './place.js';
@@ -25,7 +26,8 @@ function open(title, source, party = '') {
 }
 
 /**
- * Takes over a run, in a new entry of the history that notes the report. If the reader took it over before, that goes on.
+ * Takes over a run, in a new entry of the history that notes the report. If the reader took it over
+ * before, that goes on.
  *
  * @param {string} title
  * @param {{yaml: string, sets: !Array<string>, seed: (string|undefined)}} request
@@ -79,7 +81,8 @@ function begun(start, atNanos) {
 }
 
 /**
- * Opens or closes a take-over as an address says. An exercise keeps its own scenario, whatever a link says.
+ * Opens or closes a take-over as an address says. An exercise keeps its own scenario, whatever a
+ * link says.
  *
  * @param {string} fragment
  * @return {boolean} whether one is open

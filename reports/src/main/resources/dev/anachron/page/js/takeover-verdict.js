@@ -1,4 +1,5 @@
-// The promises so far, the story of a broken one, and the settings that might withstand the reader's actions.
+// The promises so far, the story of a broken one, and the settings that might withstand the
+// reader's actions.
 import { button, sketch } from './elements.js';
 import { secondsText } from './film.js';
 import { TakeOver } from './takeover.js';
@@ -47,7 +48,10 @@ export class VerdictPanel {
     this.first = new Map(run.shown.run.settings.filter(one => !changed.includes(one.path)).map(one => [one.path, one.value]));
     /** A setting stays in its place when the reader changes it. */
     this.main = new Set(run.shown.run.settings.filter(one => one.main).map(one => one.path));
-    /** The promise whose story is told if it is broken: the page's subject, until the reader chooses another. */
+    /**
+     * The promise whose story is told if it is broken: the page's subject, until the reader chooses
+     * another.
+     */
     this.asked = run.challenge ? '' : document.querySelector('header.answer').getAttribute('data-about');
   }
 
@@ -65,7 +69,10 @@ export class VerdictPanel {
         moment.promises.length === 0 ? sketch('p', {}, moment.failed ? 'No verdict.' : 'Nothing has tested a promise yet.') : null])]);
   }
 
-  /** @return {?Sketch} it takes the place of the actions, since it stays while the reader goes back through it */
+  /**
+   * @return {?Sketch} it takes the place of the actions, since it stays while the reader goes back
+   *     through it
+   */
   story() {
     const run = this.run;
     if (run.explained === null || run.explained.plan !== run.plan()) {

@@ -1,4 +1,5 @@
-// A run that a reader has taken over. Each change is simulated again from the start by the one simulator.
+// A run that a reader has taken over. Each change is simulated again from the start by the one
+// simulator.
 import { Film } from './film.js';
 import { FORMAT, packed, todaysText, unpacked } from './link.js';
 import { keepSolution } from './progress.js';
@@ -39,7 +40,10 @@ export class TakeOver {
     this.borrowed = [];
     /** @type {!Object<string, string>} */
     this.words = challenge?.words ?? {};
-    /** @type {?PlainPicture} an exercise with its own words is for beginners, and shows no more than a lesson */
+    /**
+     * @type {?PlainPicture} an exercise with its own words is for beginners, and shows no more than
+     *     a lesson
+     */
     this.plain = this.words['goal'] ? /** @type {!PlainPicture} */ ({ draws: [], messages: this.words }) : null;
   }
 
@@ -257,7 +261,10 @@ export class TakeOver {
     return this.judged !== null && this.judged.plan === this.plan() && this.judged.moment.atNanos === Math.floor(this.stage.at);
   }
 
-  /** @return {boolean} whether picture, verdicts and offers all belong to the playhead and the latest change */
+  /**
+   * @return {boolean} whether picture, verdicts and offers all belong to the playhead and the
+   *     latest change
+   */
   isCurrent() {
     return this.isJudged() && this.shown.plan === this.plan() && !this.stage.playing;
   }

@@ -1,4 +1,5 @@
-// The story of a variant: steps at the left, drawings at the right; each step goes to its moment, and waits.
+// The story of a variant: steps at the left, drawings at the right; each step goes to its moment,
+// and waits.
 import { NONE } from './codes.js';
 import { press } from './elements.js';
 import { Film } from './film.js';
@@ -13,7 +14,8 @@ const LASTS = 1500;
 const ROUNDING = 500;
 
 /**
- * Finds the stretch of time that a step shows: its operation, or its moment with the time just before.
+ * Finds the stretch of time that a step shows: its operation, or its moment with the time just
+ * before.
  *
  * @param {!Film} film
  */
@@ -49,8 +51,8 @@ function stretches(film) {
 }
 
 /**
- * The party that a step is about: of those with an event at that moment the first of its parties, or else
- * the last one; -1 if there is none.
+ * The party that a step is about: of those with an event at that moment the first of its parties,
+ * or else the last one; -1 if there is none.
  *
  * @param {!Film} film
  * @param {!FilmSentence} sentence
@@ -120,7 +122,10 @@ export function addStory(section, film, stage, signal) {
   const spans = stretches(film);
   let current = 0;
   let turn = 0;
-  /** The story last moved the playhead to this moment. At any other moment, the story follows the playhead. */
+  /**
+   * The story last moved the playhead to this moment. At any other moment, the story follows the
+   * playhead.
+   */
   let placed = NaN;
   let restsUntil = 0;
   const row = document.createElement('p');
@@ -158,7 +163,8 @@ export function addStory(section, film, stage, signal) {
       items[Math.max(0, current)].focus({ preventScroll: true });
     }
     count.textContent = (current + 1) + ' of ' + items.length;
-    // Only the list scrolls here, since a page that moved by itself would slip from under the pointer.
+    // Only the list scrolls here, since a page that moved by itself would slip from under the
+    // pointer.
     const { top, bottom } = items[Math.max(0, current)].getBoundingClientRect();
     const box = row.parentElement;
     box.scrollTop += Math.min(top - row.getBoundingClientRect().bottom, Math.max(0, bottom - box.getBoundingClientRect().bottom));

@@ -1,4 +1,5 @@
-// What the clients saw: a lane each, with a bar from question to answer; above them faults and leaders.
+// What the clients saw: a lane each, with a bar from question to answer; above them faults and
+// leaders.
 import { Access, Mark, NONE } from './codes.js';
 import { Film, momentText } from './film.js';
 import { textOn } from './labels.js';
@@ -295,7 +296,10 @@ export function timelineView(box, film, stage, parting) {
     pinned.forEach(text => { drawPinned(context, frame, text); });
   }
 
-  /** Of two labels that would lie upon each other, the earlier one goes to the other side of its bar. */
+  /**
+   * Of two labels that would lie upon each other, the earlier one goes to the other side of its
+   * bar.
+   */
   function makeRoom(pinned, frame) {
     pinned.forEach(text => {
       const width = text.right - text.left;

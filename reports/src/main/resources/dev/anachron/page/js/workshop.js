@@ -178,7 +178,8 @@ class Workshop {
     this.reset.hidden = true;
     this.undo.hidden = true;
     addEditor(this.box, experiment);
-    // The first runs are slow, since the browser still compiles the simulator. So they happen while the reader reads.
+    // The first runs are slow, since the browser still compiles the simulator. So they happen while
+    // the reader reads.
     const rehearse = () => experiment.wanted > 0 ? null
         : simulator.rehearse(experiment.request([session.stage.film.variant]), experiment.cancel.signal);
     this.seen = seen(this.knobs).then(whenIdle).then(rehearse).then(whenIdle).then(rehearse)
@@ -309,7 +310,8 @@ class Workshop {
           + about + '. Solid: something went wrong.';
       }
     };
-    // Knobs compare the same number as the cards. Without cards they keep theirs, and so show that harm is gone.
+    // Knobs compare the same number as the cards. Without cards they keep theirs, and so show that
+    // harm is gone.
     const subject = session.stage.films.length > 1 || experiment.isEdited() ? subjectOfPage() : this.originalSubject;
     this.seen.then(() => this.signal.aborted ? null : survey(experiment, variant, subject, stop.signal, tell));
   }

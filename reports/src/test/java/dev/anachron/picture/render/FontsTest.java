@@ -14,8 +14,8 @@ class FontsTest {
     private static final Axis UNIT = new Axis.Numbers("x", "", Scale.LINEAR, 0, 1);
 
     /**
-     * Two threads that measure a font for the first time can leave wrong measures behind, for all later pictures. So
-     * a thread that draws an axis has to wait for one that measures.
+     * Two threads that measure a font for the first time can leave wrong measures behind, for all
+     * later pictures. So a thread that draws an axis has to wait for one that measures.
      */
     @Test
     void ticksWaitForAThreadThatMeasures() throws Exception {

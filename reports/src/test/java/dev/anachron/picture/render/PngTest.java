@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Test;
 
 @Tag("long")
 class PngTest {
-    /** Small ones: of every mark and word in them there is one in a large one, at the same place. */
+    /**
+     * Small ones: of every mark and word in them there is one in a large one, at the same place.
+     */
     @Test
     void aFigureHasTheSameBytesInAnotherLocaleAndTimeZone() {
         Locale locale = Locale.getDefault();

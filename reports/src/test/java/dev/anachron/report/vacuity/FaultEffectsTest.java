@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.picture.view.chart.SampleRuns;
 import org.junit.jupiter.api.Test;
 
-/** What the whole run shows of each fault: who was elected, and what was under way, while it lasted. */
+/**
+ * What the whole run shows of each fault: who was elected, and what was under way, while it lasted.
+ */
 class FaultEffectsTest {
     /** Leaders are elected at 2.3 and 7.25 s; an operation begins every 11 ms. */
     @Test

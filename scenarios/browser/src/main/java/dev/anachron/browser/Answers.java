@@ -8,12 +8,16 @@ import java.util.List;
 import org.teavm.jso.JSExport;
 
 /**
- * The entry point of the simulator in a browser: the page's JavaScript worker calls {@link #answer}, which passes the
- * question to a {@link Workbench}. Questions and answers are plain texts, which need the least glue between the two
- * languages. Their parts are separated by the character 0.
+ * The entry point of the simulator in a browser: the page's JavaScript worker calls
+ * {@link #answer}, which passes the question to a {@link Workbench}. Questions and answers are
+ * plain texts, which need the least glue between the two languages. Their parts are separated by
+ * the character 0.
  */
 public final class Answers {
-    /** The index of the first variant among the parts of a question. Before it are the kind (0), version (1), name (2), seed (3) and number of variants (4). */
+    /**
+     * The index of the first variant among the parts of a question. Before it are the kind (0),
+     * version (1), name (2), seed (3) and number of variants (4).
+     */
     private static final int VARIANTS = 5;
 
     /** The texts of the last answer that are still to be collected. */
@@ -24,11 +28,13 @@ public final class Answers {
     public static void main(String[] args) {}
 
     /**
-     * Answers one question: {@code run}, {@code marked}, {@code page}, {@code validate}, {@code stored}, {@code take-over} or {@code attempt}, then the version, the scenario's name for
-     * commands, the seed or nothing, the number of variants, the variants, the YAML and the changes. The answer is
-     * {@code wrong} and a message, or {@code ok} and the number of texts; {@code next} gives each of them, since a page
-     * has millions of characters, which one text would copy again and again. An attempt has, in the place of the
-     * variants, the exercise and the scenario that it began with; {@code take-over} has its question there.
+     * Answers one question: {@code run}, {@code marked}, {@code page}, {@code validate},
+     * {@code stored}, {@code take-over} or {@code attempt}, then the version, the scenario's name
+     * for commands, the seed or nothing, the number of variants, the variants, the YAML and the
+     * changes. The answer is {@code wrong} and a message, or {@code ok} and the number of texts;
+     * {@code next} gives each of them, since a page has millions of characters, which one text
+     * would copy again and again. An attempt has, in the place of the variants, the exercise and
+     * the scenario that it began with; {@code take-over} has its question there.
      */
     @JSExport
     public static String answer(String question) {

@@ -33,7 +33,10 @@ import org.jspecify.annotations.Nullable;
  * for a lock, which makes the order of scripted transactions repeatable.
  */
 final class Calls {
-    /** The pause after a statement begins to wait for a lock, so that its check for a deadlock comes before that of the next waiter, even on a busy machine. */
+    /**
+     * The pause after a statement begins to wait for a lock, so that its check for a deadlock comes
+     * before that of the next waiter, even on a busy machine.
+     */
     private static final long BETWEEN_WAITS_NANOS = SimTime.millis(30);
 
     private final RealCluster cluster;
@@ -96,7 +99,9 @@ final class Calls {
         awaitStatements(node);
     }
 
-    /** Waits until each statement is done or waits for a lock, as PostgreSQL's isolationtester does. */
+    /**
+     * Waits until each statement is done or waits for a lock, as PostgreSQL's isolationtester does.
+     */
     private void awaitStatements(NodeId node) {
         if (!lockstep.test(node)) {
             return;

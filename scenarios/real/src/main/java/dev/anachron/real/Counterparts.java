@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a scenario can run on real servers, and reports each setting, client or fault that has no real counterpart. Unlisted ones are refused. */
+/**
+ * Checks that a scenario can run on real servers, and reports each setting, client or fault that
+ * has no real counterpart. Unlisted ones are refused.
+ */
 final class Counterparts {
     private static final int NODES_AT_MOST = 15;
     private static final int CLIENTS_AT_MOST = 99;
@@ -38,7 +41,10 @@ final class Counterparts {
         this.problems = problems;
     }
 
-    /** Whether the fault only decides the first election, whose winner leads the real servers from the start. */
+    /**
+     * Whether the fault only decides the first election, whose winner leads the real servers from
+     * the start.
+     */
     static boolean choosesLeader(PlannedFault planned, Plan plan) {
         return planned.fault().type() == FaultType.TIMEOUT
                 && !planned.isTriggered()

@@ -21,7 +21,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The node that represents a real server in the run. It passes requests and answers on, and reports the server's role. */
+/**
+ * The node that represents a real server in the run. It passes requests and answers on, and reports
+ * the server's role.
+ */
 final class Gateway implements Node {
     private static final long POLL_NANOS = SimTime.millis(20);
 

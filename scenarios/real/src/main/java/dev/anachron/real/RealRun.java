@@ -105,7 +105,10 @@ final class RealRun implements Observer {
         }
     }
 
-    /** Loads the client's classes, which would otherwise count as latency. No scenario has the empty key. */
+    /**
+     * Loads the client's classes, which would otherwise count as latency. No scenario has the empty
+     * key.
+     */
     private void warmUp() throws IOException, InterruptedException {
         ServerClient client = cluster.server(plan.leader()).client();
         for (int i = 0; i < WARM_UP_READS; i++) {

@@ -13,8 +13,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Advances a run by the machine's clock, and lets other threads add events. An event never happens before its time, so the recorded
- * interval of an operation contains the real one, however busy the machine is.
+ * Advances a run by the machine's clock, and lets other threads add events. An event never happens
+ * before its time, so the recorded interval of an operation contains the real one, however busy the
+ * machine is.
  */
 final class RealTimeLoop {
     private static final long TICK_NANOS = SimTime.micros(200);

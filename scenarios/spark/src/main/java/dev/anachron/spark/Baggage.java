@@ -4,7 +4,10 @@ import dev.anachron.search.parallel.Tasks;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** The data that Spark sends to each executor once: the description of the work, and the user's protocol files. Both are opened at the first use. */
+/**
+ * The data that Spark sends to each executor once: the description of the work, and the user's
+ * protocol files. Both are opened at the first use.
+ */
 final class Baggage<T, R> implements Serializable {
 
     private static final long serialVersionUID = 2L;

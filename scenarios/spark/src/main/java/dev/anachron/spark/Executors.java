@@ -8,9 +8,10 @@ import org.apache.spark.broadcast.Broadcast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs batches of a search's tasks on the executors of a Spark cluster. Each batch is a Spark job of its own with one
- * Spark task, so results come to the driver as they are wanted, and never all at once. A Spark task that fails, or
- * whose machine does, is tried again by Spark; its job has one result nevertheless.
+ * Runs batches of a search's tasks on the executors of a Spark cluster. Each batch is a Spark job
+ * of its own with one Spark task, so results come to the driver as they are wanted, and never all
+ * at once. A Spark task that fails, or whose machine does, is tried again by Spark; its job has one
+ * result nevertheless.
  */
 final class Executors<T, R> implements Crew<T, R> {
     /** Enough for an executor to have the next batch at hand when it has done one. */
@@ -32,7 +33,10 @@ final class Executors<T, R> implements Crew<T, R> {
         this.jobs = jobs == null ? BATCHES_PER_CORE * cores() : jobs;
     }
 
-    /** The number of cores. Spark knows it only after an executor has joined, so an empty job runs first. */
+    /**
+     * The number of cores. Spark knows it only after an executor has joined, so an empty job runs
+     * first.
+     */
     private int cores() {
         run(List.of());
         return spark.defaultParallelism();
@@ -61,7 +65,10 @@ final class Executors<T, R> implements Crew<T, R> {
         }
     }
 
-    /** Practically unlimited, since executors end tasks that hang, and Spark drops executors that do not answer. */
+    /**
+     * Practically unlimited, since executors end tasks that hang, and Spark drops executors that do
+     * not answer.
+     */
     @Override
     public long patienceNanos() {
         return Long.MAX_VALUE / 2;

@@ -49,7 +49,10 @@ record OwnFiles(List<String> places, Map<String, byte[]> contents, List<String> 
         return new OwnFiles(places, contents, OwnProtocols.argumentsInUse());
     }
 
-    /** Lets scenarios name the protocols for as long as this process lives. An executor inside the driver has them already. */
+    /**
+     * Lets scenarios name the protocols for as long as this process lives. An executor inside the
+     * driver has them already.
+     */
     void load() {
         if (places.isEmpty() || !OwnProtocols.inUse().isEmpty()) {
             return;

@@ -19,10 +19,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code anachron sweep --engine spark} writes what the same sweep on one machine writes, byte for byte. */
+/**
+ * {@code anachron sweep --engine spark} writes what the same sweep on one machine writes, byte for
+ * byte.
+ */
 @Timeout(900)
 class SparkSweepIT {
-    /** The executors have no file beside the scenario, and draw the same faults from the same seeds. */
+    /**
+     * The executors have no file beside the scenario, and draw the same faults from the same seeds.
+     */
     private static final String SCENARIO = """
             name: far-away
             question: Is it the same elsewhere?
@@ -86,7 +91,9 @@ class SparkSweepIT {
         assertThat(files("local")).isEqualTo(expected);
     }
 
-    /** An executor dies on the way; Spark starts another one, and no line is missing or there twice. */
+    /**
+     * An executor dies on the way; Spark starts another one, and no line is missing or there twice.
+     */
     @Test
     @DisabledIfSystemProperty(named = "anachron.sample", matches = "true")
     void onAClusterThatLosesAnExecutor() throws Exception {

@@ -18,11 +18,14 @@ import java.util.List;
 
 /**
  * A minimal protocol for benchmarks: a node that receives a ball sends a new one to another node.
- * The game measures the path of a message through outbox, network, queue and fingerprint. The protocol has no
- * operations for clients, so it is not in the catalogue.
+ * The game measures the path of a message through outbox, network, queue and fingerprint. The
+ * protocol has no operations for clients, so it is not in the catalogue.
  */
 public final class BallGame implements Protocol {
-    /** The number of players: five, since {@link #next} chooses among four others by the two lowest bits of a ball's hop count. */
+    /**
+     * The number of players: five, since {@link #next} chooses among four others by the two lowest
+     * bits of a ball's hop count.
+     */
     public static final int NODES = 5;
     /** The number of balls. */
     public static final int BALLS = 20;

@@ -73,7 +73,10 @@ public final class BenchCommand extends Subcommand {
         return Exit.OK;
     }
 
-    /** Measures and prints the speed of a sweep on one thread and on all. With the default, each turn takes about 1/20 s per thread. */
+    /**
+     * Measures and prints the speed of a sweep on one thread and on all. With the default, each
+     * turn takes about 1/20 s per thread.
+     */
     private int sweep() throws Exception {
         int processors = Runtime.getRuntime().availableProcessors();
         Scaling scaling = new SweepTiming(TURNS, Math.max(1, seconds)).measure(processors);

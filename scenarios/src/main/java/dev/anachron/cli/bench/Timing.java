@@ -5,7 +5,10 @@ import dev.anachron.engine.Run;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 
-/** Measures a benchmark: after a warm-up, it alternates with a {@link PlainQueue}, so that both see the same state of the machine. The results are medians. */
+/**
+ * Measures a benchmark: after a warm-up, it alternates with a {@link PlainQueue}, so that both see
+ * the same state of the machine. The results are medians.
+ */
 public final class Timing {
     private static final int ROUNDS = 5;
     /** Some systems count processor time in steps of ten milliseconds. */

@@ -55,7 +55,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code anachron check}: finds and reads a recorded history of operations or transactions, judges it, and shows the verdicts as text, JSON or a page. */
+/**
+ * {@code anachron check}: finds and reads a recorded history of operations or transactions, judges
+ * it, and shows the verdicts as text, JSON or a page.
+ */
 @Command(
         name = "check",
         description = "Judges a history by all consistency models that need no other data.")
@@ -178,7 +181,9 @@ public final class CheckCommand extends Subcommand {
         return conclude(judged, terminal);
     }
 
-    /** The verdicts on a file of operations or of transactions, with the three ways to show them. */
+    /**
+     * The verdicts on a file of operations or of transactions, with the three ways to show them.
+     */
     private record JudgedFile(
             List<Finding> findings,
             List<Finding> deciding,
@@ -186,7 +191,9 @@ public final class CheckCommand extends Subcommand {
             Supplier<VerdictText> text,
             Supplier<FileReport> report) {}
 
-    /** The findings on the file with another initial value; none if its objects cannot have that. */
+    /**
+     * The findings on the file with another initial value; none if its objects cannot have that.
+     */
     private List<Finding> withInitial(Rereadable content, HistoryFile.As options, String value) {
         try {
             HistoryFile.As other =
@@ -451,14 +458,20 @@ public final class CheckCommand extends Subcommand {
                 : operations;
     }
 
-    /** Whether a result's transactions are read from Anachron's own record, and not from its {@code history.edn}. */
+    /**
+     * Whether a result's transactions are read from Anachron's own record, and not from its
+     * {@code history.edn}.
+     */
     private boolean usesRecordedTransactions() {
         return List.of("auto", Format.ANACHRON.text()).contains(format)
                 && model.equals("auto")
                 && initial == null;
     }
 
-    /** The history in a folder of Jepsen; null for other folders. One with {@code history.jsonl} is Anachron's, although it also has a {@code history.edn}. */
+    /**
+     * The history in a folder of Jepsen; null for other folders. One with {@code history.jsonl} is
+     * Anachron's, although it also has a {@code history.edn}.
+     */
     private @Nullable Path fileOfJepsen() throws IOException, IllFormedHistoryException {
         return Files.exists(history.resolve("history.jsonl"))
                 ? null

@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds changes that are recorded as failed although an answer shows their effect, such as a failed write of 5 and a read of 5.
- * {@code check} names them in a hint, since checkers ignore failed operations.
+ * Finds changes that are recorded as failed although an answer shows their effect, such as a failed
+ * write of 5 and a read of 5. {@code check} names them in a hint, since checkers ignore failed
+ * operations.
  */
 final class FailedChanges {
     private FailedChanges() {}
@@ -51,7 +52,10 @@ final class FailedChanges {
                 .toList();
     }
 
-    /** The failed additions that explain a counter's surplus: a single one that equals it, or else all if they add up to it. */
+    /**
+     * The failed additions that explain a counter's surplus: a single one that equals it, or else
+     * all if they add up to it.
+     */
     private static List<Operation> explainingCounter(Operation answer, List<Operation> additions) {
         long least = 0;
         long most = 0;

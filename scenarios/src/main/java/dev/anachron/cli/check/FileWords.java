@@ -15,8 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Words operations as their history file does. A lock, for example, is checked as a register, but its proofs say "acquire" and "release".
- * With {@code columns}, the file has no times, so a moment is named by its column.
+ * Words operations as their history file does. A lock, for example, is checked as a register, but
+ * its proofs say "acquire" and "release". With {@code columns}, the file has no times, so a moment
+ * is named by its column.
  */
 record FileWords(ObjectType type, boolean columns, Map<Integer, RecordedTimes> moved)
         implements OperationWords {

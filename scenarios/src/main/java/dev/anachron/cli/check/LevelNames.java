@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates Elle's names for isolation levels into ours, for {@code check --level}. They are {@code canonical-model-names} and
- * {@code models} in github.com/jepsen-io/elle, {@code src/elle/consistency_model.clj} (commit 04d7400).
+ * Translates Elle's names for isolation levels into ours, for {@code check --level}. They are
+ * {@code canonical-model-names} and {@code models} in github.com/jepsen-io/elle,
+ * {@code src/elle/consistency_model.clj} (commit 04d7400).
  */
 final class LevelNames {
     /** Adya's name, perhaps with sessions or real time. */

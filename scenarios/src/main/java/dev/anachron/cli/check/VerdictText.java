@@ -44,7 +44,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the verdicts of {@code anachron check}: the conclusion, the history's size, the map of models, and the reason and evidence for each violation. */
+/**
+ * Prints the verdicts of {@code anachron check}: the conclusion, the history's size, the map of
+ * models, and the reason and evidence for each violation.
+ */
 final class VerdictText {
     private static final int EVIDENCE_AT_MOST = 10;
 
@@ -222,7 +225,10 @@ final class VerdictText {
                 + statusText(Objects.requireNonNull(verdicts.get(promise)))));
     }
 
-    /** The text on the map for each model. There are many isolation levels, so only those that were checked are shown. */
+    /**
+     * The text on the map for each model. There are many isolation levels, so only those that were
+     * checked are shown.
+     */
     private Map<Promise, String> drawn(Set<Promise> judged) {
         return levels == Isolation.MAP ? levels.of(judged).drawn() : levels.drawn();
     }

@@ -35,9 +35,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Improves the text of a violation for {@code anachron check}. It adds a hint if the history was probably misread, for example without its
- * initial value. If the cited operations alone do not prove the violation, it cites the proof of a weaker model, or says that they are an
- * excerpt.
+ * Improves the text of a violation for {@code anachron check}. It adds a hint if the history was
+ * probably misread, for example without its initial value. If the cited operations alone do not
+ * prove the violation, it cites the proof of a weaker model, or says that they are an excerpt.
  */
 final class ViolationHints {
     private static final int FAILED_AT_MOST = 5;
@@ -104,7 +104,9 @@ final class ViolationHints {
                                         .toList()));
     }
 
-    /** The violation of a weaker model whose listed operations prove it, as a verdict on this model. */
+    /**
+     * The violation of a weaker model whose listed operations prove it, as a verdict on this model.
+     */
     private Optional<Verdict> weakerProof(Promise model) {
         if (!Lattice.has(model)) {
             return Optional.empty();
@@ -160,7 +162,9 @@ final class ViolationHints {
                     : " (That is for a queue that keeps its order; --model unordered-queue is for one that does"
                             + " not.)";
         }
-        return shown.stream().filter(observer -> mayBeInitial(observer, model)).findFirst()
+        return shown.stream()
+                .filter(observer -> mayBeInitial(observer, model))
+                .findFirst()
                 .filter(observer -> initialValueHelps(edn(valueFound(observer)), model))
                 .map(observer -> " (If " + observer.command().key() + " held "
                         + edn(valueFound(observer))
@@ -206,8 +210,9 @@ final class ViolationHints {
     }
 
     /**
-     * Whether the value that an operation found may be the initial one: no change can have written it before, and none had replaced it. A
-     * finished write counts as a replacement only in models with real time.
+     * Whether the value that an operation found may be the initial one: no change can have written
+     * it before, and none had replaced it. A finished write counts as a replacement only in models
+     * with real time.
      */
     private boolean mayBeInitial(Operation observer, Promise model) {
         if (!observer.ok() || Value.isEmpty(valueFound(observer))) {

@@ -21,7 +21,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options of {@code maelstrom test} that decide a run, with Maelstrom's defaults. Checks their ranges and converts them to {@link TestOptions}. */
+/**
+ * The options of {@code maelstrom test} that decide a run, with Maelstrom's defaults. Checks their
+ * ranges and converts them to {@link TestOptions}.
+ */
 final class MaelstromArguments {
     private static final long SECONDS_AT_MOST = 86_400;
     private static final long OPERATIONS_AT_MOST = 1_000_000;

@@ -192,7 +192,10 @@ public final class MaelstromCommand extends Subcommand {
         }
     }
 
-    /** Runs one seed, with clients that wait {@code readyNanos} for the nodes to start; prints and writes the result, and returns the exit code. */
+    /**
+     * Runs one seed, with clients that wait {@code readyNanos} for the nodes to start; prints and
+     * writes the result, and returns the exit code.
+     */
     private int run(TestOptions test, long testSeed, long readyNanos)
             throws CannotWriteException, IOException, InvalidScenarioException {
         Loaded loaded = load(test, testSeed, readyNanos);

@@ -30,7 +30,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Prints the figures of a test under Maelstrom's names, and the verdicts on the promises of its workload. */
+/**
+ * Prints the figures of a test under Maelstrom's names, and the verdicts on the promises of its
+ * workload.
+ */
 final class MaelstromText {
     private final Terminal terminal;
     private final Judged judged;
@@ -43,10 +46,12 @@ final class MaelstromText {
         this.terminal = terminal;
         this.judged = judged;
         this.layout = Layout.wrapping(terminal);
-        List<Subject> expected =
-                judged.expectations().stream().map(met -> met.expectation().subject()).toList();
-        this.promised =
-                judged.findings().stream().filter(finding -> expected.contains(finding.subject())).toList();
+        List<Subject> expected = judged.expectations().stream()
+                .map(met -> met.expectation().subject())
+                .toList();
+        this.promised = judged.findings().stream()
+                .filter(finding -> expected.contains(finding.subject()))
+                .toList();
     }
 
     /** A program's line for the terminal. Stack traces are indented with tabs. */

@@ -14,7 +14,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options for pages, and for charts as separate files. Checks the names of charts, and prints a note if a chart or some letters were not drawn. */
+/**
+ * The options for pages, and for charts as separate files. Checks the names of charts, and prints a
+ * note if a chart or some letters were not drawn.
+ */
 public final class ChartArguments {
     private static final String ALL = "all";
     private static final String NONE = "none";

@@ -19,13 +19,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Chooses a command's default folder so that a changed run never replaces its input: a change of {@code out/x/1} goes to {@code out/x/1-changed}. */
+/**
+ * Chooses a command's default folder so that a changed run never replaces its input: a change of
+ * {@code out/x/1} goes to {@code out/x/1-changed}.
+ */
 public final class OutputFolder {
     private static final String CHANGED = "-changed";
 
     private OutputFolder() {}
 
-    /** Lets a command replace the result folder that holds its scenario file, if the command would store the same scenario again. */
+    /**
+     * Lets a command replace the result folder that holds its scenario file, if the command would
+     * store the same scenario again.
+     */
     public static void allowRepeating(Source source, Loaded loaded) {
         try {
             if (source.file()
@@ -40,7 +46,10 @@ public final class OutputFolder {
         }
     }
 
-    /** Records the scenario file and options, so that a result of another file or other options is moved out of the default folder, and not replaced. */
+    /**
+     * Records the scenario file and options, so that a result of another file or other options is
+     * moved out of the default folder, and not replaced.
+     */
     public static void keepOtherExperiments(Source source, List<String> options)
             throws IOException {
         String origin = source.file()
@@ -49,7 +58,10 @@ public final class OutputFolder {
         InputFiles.setOrigin(origin, options);
     }
 
-    /** The usual folder, or a new one beside it if an input is in the usual folder or in an earlier change of it. */
+    /**
+     * The usual folder, or a new one beside it if an input is in the usual folder or in an earlier
+     * change of it.
+     */
     public static Path orBeside(Path usual, Terminal terminal) throws IOException {
         Optional<Path> inputFolder =
                 withChanges(usual).stream().filter(OutputFolder::holdsInput).findFirst();
@@ -65,7 +77,10 @@ public final class OutputFolder {
         return free;
     }
 
-    /** The name of a result's folder if the folder holds a change of the run with this seed, and otherwise the seed. */
+    /**
+     * The name of a result's folder if the folder holds a change of the run with this seed, and
+     * otherwise the seed.
+     */
     public static String nameOf(StoredResult result) {
         String name = String.valueOf(result.folder().getFileName());
         return name.startsWith(result.seed() + CHANGED) ? name : Long.toString(result.seed());

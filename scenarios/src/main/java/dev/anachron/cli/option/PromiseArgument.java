@@ -28,7 +28,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The option {@code --promise} of {@code blame}, {@code shrink} and {@code odds}. It also runs the scenario to find the variants that violate this promise. */
+/**
+ * The option {@code --promise} of {@code blame}, {@code shrink} and {@code odds}. It also runs the
+ * scenario to find the variants that violate this promise.
+ */
 public final class PromiseArgument {
     @Option(
             names = "--promise",

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options that select a scenario and change it. Loads the scenario, and gives commands its headline, its default folder and the line that repeats it. */
+/**
+ * The options that select a scenario and change it. Loads the scenario, and gives commands its
+ * headline, its default folder and the line that repeats it.
+ */
 public final class ScenarioArguments {
     @Parameters(
             paramLabel = "SCENARIO",
@@ -98,7 +101,10 @@ public final class ScenarioArguments {
         return loaded;
     }
 
-    /** The default folder for a result of the scenario that was loaded: usually {@code out/name/part}. */
+    /**
+     * The default folder for a result of the scenario that was loaded: usually
+     * {@code out/name/part}.
+     */
     public Path defaultFolder(String name, Object part, Terminal terminal) throws IOException {
         OutputFolder.keepOtherExperiments(source, List.of());
         return OutputFolder.orBeside(Path.of("out", name, part.toString()), terminal);

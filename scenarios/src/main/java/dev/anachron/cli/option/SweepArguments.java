@@ -13,7 +13,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options for the number of runs, the number of parallel ones, and the limits of each, with converters that other commands use, too. */
+/**
+ * The options for the number of runs, the number of parallel ones, and the limits of each, with
+ * converters that other commands use, too.
+ */
 public final class SweepArguments {
     private static final long MILLION = 1_000_000;
 

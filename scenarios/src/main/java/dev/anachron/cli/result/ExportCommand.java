@@ -91,7 +91,9 @@ public final class ExportCommand extends Subcommand {
 
     private Export export() {
         List<String> names = Export.ALL.stream().map(Export::name).toList();
-        return Export.ALL.stream().filter(export -> export.name().equals(format)).findFirst()
+        return Export.ALL.stream()
+                .filter(export -> export.name().equals(format))
+                .findFirst()
                 .orElseThrow(() -> format.isEmpty()
                         ? usage("missing --format; expected " + Nearest.oneOf(names))
                         : unknown("format", format, names));

@@ -16,7 +16,10 @@ import java.util.Optional;
 final class OutcomeText {
     private OutcomeText() {}
 
-    /** Compares a repeated run with the stored one, for example: {@code Other events, but linearizable is still violated.} */
+    /**
+     * Compares a repeated run with the stored one, for example:
+     * {@code Other events, but linearizable is still violated.}
+     */
     static String sentence(Regression.VariantComparison compared) {
         FailureStatus failure = compared.failure();
         List<String> clauses = new ArrayList<>();

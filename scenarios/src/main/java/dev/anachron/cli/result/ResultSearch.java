@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads the result that a command's argument names or is a part of. If there is none, the error says which command to type instead. */
+/**
+ * Reads the result that a command's argument names or is a part of. If there is none, the error
+ * says which command to type instead.
+ */
 public final class ResultSearch {
     /** The deepest part of a result is variant/charts/picture. */
     private static final int DEPTH = 3;
@@ -37,7 +40,10 @@ public final class ResultSearch {
         return results;
     }
 
-    /** Fails if the argument is a scenario's name instead of a result; the message points to a result of it, or to the command that makes one. */
+    /**
+     * Fails if the argument is a scenario's name instead of a result; the message points to a
+     * result of it, or to the command that makes one.
+     */
     public static void refuseScenario(Path given, String command) throws DamagedResultException {
         if (isScenarioName(given)) {
             throw new DamagedResultException(given + ": " + advice(given, command));

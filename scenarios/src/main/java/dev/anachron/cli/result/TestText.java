@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Prints the results of {@code anachron test}, and converts them to JUnit suites for build servers. */
+/**
+ * Prints the results of {@code anachron test}, and converts them to JUnit suites for build servers.
+ */
 record TestText(Terminal terminal, boolean details) {
     static final String UPGRADING = "see 'Upgrading' in the manual";
 
@@ -92,8 +94,8 @@ record TestText(Terminal terminal, boolean details) {
     }
 
     /**
-     * Makes one suite per test. For each variant it has a test for the events, one for the verdicts, and a skipped one per untested
-     * expectation.
+     * Makes one suite per test. For each variant it has a test for the events, one for the
+     * verdicts, and a skipped one per untested expectation.
      */
     static List<Suite> suites(List<TestResult> all) {
         return all.stream()
@@ -123,7 +125,9 @@ record TestText(Terminal terminal, boolean details) {
                                     verdicts,
                                     Outcome.FAILED,
                                     "",
-                                    compared.changedVerdicts().stream().map(TestText::sentence).toList()));
+                                    compared.changedVerdicts().stream()
+                                            .map(TestText::sentence)
+                                            .toList()));
             compared.untested()
                     .forEach(expect -> tests.add(new Test(
                             compared.variant() + ": " + expect,

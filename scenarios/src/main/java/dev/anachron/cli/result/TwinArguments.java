@@ -28,7 +28,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code compare --twin}, and its work: runs a scenario with and without a change, from the same seed, and prints the differences. */
+/**
+ * The options of {@code compare --twin}, and its work: runs a scenario with and without a change,
+ * from the same seed, and prints the differences.
+ */
 final class TwinArguments {
     @Option(
             names = "--twin",
@@ -107,7 +110,10 @@ final class TwinArguments {
         return ScenarioLoader.load(source, new Overrides(changes, seed, List.of(first)));
     }
 
-    /** The verdicts in words. A promise that the other run violated counts as tested, since the changes are the only difference. */
+    /**
+     * The verdicts in words. A promise that the other run violated counts as tested, since the
+     * changes are the only difference.
+     */
     private static Map<String, String> verdicts(Judged judged, Judged other) {
         SortedMap<String, String> words = new TreeMap<>();
         judged.verdicts().forEach((promise, verdict) -> {

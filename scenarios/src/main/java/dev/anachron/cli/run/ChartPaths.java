@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes the lines in which {@code run} names the main pictures of a result, and collects the user's own texts in them, to check for missing letters. */
+/**
+ * Makes the lines in which {@code run} names the main pictures of a result, and collects the user's
+ * own texts in them, to check for missing letters.
+ */
 final class ChartPaths {
     private static final int COMMANDS_AT_MOST = 200;
 
@@ -69,7 +72,10 @@ final class ChartPaths {
         return line("Steps: ", "steps", mainFolder);
     }
 
-    /** The texts of the user that these pictures may show: question, slide titles, answer and commands. */
+    /**
+     * The texts of the user that these pictures may show: question, slide titles, answer and
+     * commands.
+     */
     static String textOfUser(Report report) {
         return report.scenario().question()
                 + report.scenario().told().slides().stream()

@@ -9,7 +9,10 @@ import dev.anachron.report.content.Report;
 import dev.anachron.report.content.SetUpLine;
 import dev.anachron.run.VariantDescription;
 
-/** Prints all verdicts and stories of all variants, the whole table, and the answer below its question. */
+/**
+ * Prints all verdicts and stories of all variants, the whole table, and the answer below its
+ * question.
+ */
 public final class LongTranscript {
     private final Terminal terminal;
     private final Report report;

@@ -10,7 +10,10 @@ import dev.anachron.result.WarmUp;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Prepares a report's page on another thread during the simulation: it builds the data that the page embeds, and warms up the drawing code. */
+/**
+ * Prepares a report's page on another thread during the simulation: it builds the data that the
+ * page embeds, and warms up the drawing code.
+ */
 final class PagePreparation {
     private final ScenarioArguments arguments;
     private final long seed;

@@ -46,7 +46,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code anachron run}: loads a scenario, simulates and judges its variants, prints the transcript, and writes the result folder with its page. */
+/**
+ * {@code anachron run}: loads a scenario, simulates and judges its variants, prints the transcript,
+ * and writes the result folder with its page.
+ */
 @Command(name = "run", description = "Runs a scenario and writes its result folder.")
 public final class RunCommand extends Subcommand {
     private static final String SIMULATOR = "simulator";
@@ -168,7 +171,10 @@ public final class RunCommand extends Subcommand {
         }
     }
 
-    /** Chooses whether the run records node states for the page. A user's nodes are asked only in a second run, which shows whether asking changes them. */
+    /**
+     * Chooses whether the run records node states for the page. A user's nodes are asked only in a
+     * second run, which shows whether asking changes them.
+     */
     private Runs.Simulator simulator(Loaded loaded, TraceStores stores) {
         return noReport || !OwnProtocols.inUse().isEmpty()
                 ? Runs.Simulator.keeping(stores)
@@ -220,7 +226,9 @@ public final class RunCommand extends Subcommand {
                 + (odds ? " --odds" : "");
     }
 
-    /** Writes the result, and returns the report, with the node states of its page if it has one. */
+    /**
+     * Writes the result, and returns the report, with the node states of its page if it has one.
+     */
     private Report write(
             Report report, Loaded loaded, String request, Headline headline, ResultDraft draft)
             throws CannotWriteException {
@@ -268,8 +276,9 @@ public final class RunCommand extends Subcommand {
     }
 
     /**
-     * Repeats the runs for the states that the page shows, then writes. This needs more memory than the run. Without
-     * enough of it, the run is kept nevertheless. Returns the report with these states.
+     * Repeats the runs for the states that the page shows, then writes. This needs more memory than
+     * the run. Without enough of it, the run is kept nevertheless. Returns the report with these
+     * states.
      */
     private Report showAndWrite(Report report, Loaded loaded, String request, ResultDraft draft)
             throws CannotWriteException {
@@ -288,7 +297,10 @@ public final class RunCommand extends Subcommand {
         }
     }
 
-    /** Prints the transcript. It comes before the files, since drawing the pictures takes longer than judging. */
+    /**
+     * Prints the transcript. It comes before the files, since drawing the pictures takes longer
+     * than judging.
+     */
     private void printResults(Report report) {
         if (json) {
             return;
@@ -330,7 +342,10 @@ public final class RunCommand extends Subcommand {
         }
     }
 
-    /** Tells the start script the path of the page, so that the script can add the simulator for browsers once that is built. */
+    /**
+     * Tells the start script the path of the page, so that the script can add the simulator for
+     * browsers once that is built.
+     */
     private static void tellLauncher(Path page) {
         String note = System.getenv("ANACHRON_NOTE");
         if (note != null) {

@@ -33,7 +33,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** {@code anachron run --on real}: runs each variant on real servers, and compares it with the simulation. */
+/**
+ * {@code anachron run --on real}: runs each variant on real servers, and compares it with the
+ * simulation.
+ */
 final class RunOnReal {
     private static final int RUNS_AT_MOST = 100;
     private static final List<String> ONLY_SIMULATED = List.of(

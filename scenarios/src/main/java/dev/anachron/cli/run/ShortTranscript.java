@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints a result on one screen: the variants, a short story, what was not as expected, one table, and the answer. */
+/**
+ * Prints a result on one screen: the variants, a short story, what was not as expected, one table,
+ * and the answer.
+ */
 public final class ShortTranscript {
     private final Terminal terminal;
     private final Report report;

@@ -18,13 +18,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives hints after a run with faults and several variants in which no promise was violated: defaults that may have prevented the failure,
- * a pause that may have missed its moment, and a search of the catalogue for similar scenarios.
+ * Gives hints after a run with faults and several variants in which no promise was violated:
+ * defaults that may have prevented the failure, a pause that may have missed its moment, and a
+ * search of the catalogue for similar scenarios.
  */
 final class SimilarScenarios {
     private SimilarScenarios() {}
 
-    /** @param details whether to add the pointer to the catalogue, which does not change how this result must be read */
+    /**
+     * @param details whether to add the pointer to the catalogue, which does not change how this
+     *     result must be read
+     */
     static Optional<String> hint(Report report, boolean details) {
         List<Judged> runs = report.variants();
         if (runs.size() < 2
@@ -45,7 +49,10 @@ final class SimilarScenarios {
                                 heading.name().equals(report.scenario().name())));
     }
 
-    /** Whether a run has no result to read: no expectation, no subject in {@code about}, no notable outage and no violation. */
+    /**
+     * Whether a run has no result to read: no expectation, no subject in {@code about}, no notable
+     * outage and no violation.
+     */
     private static boolean showsNothing(Judged judged) {
         return judged.expectations().isEmpty()
                 && judged.asked().is(Subject.NONE)
@@ -71,7 +78,10 @@ final class SimilarScenarios {
                 : "";
     }
 
-    /** The defaults that matter only in the first variant: one of them may have prevented the failure. */
+    /**
+     * The defaults that matter only in the first variant: one of them may have prevented the
+     * failure.
+     */
     private static String defaultsHint(Judged first, Judged second) {
         List<SetupValue> onlyInFirst = first.variant().values().stream()
                 .filter(value -> value.rank() == SetupValue.Rank.DEFAULT
@@ -89,8 +99,8 @@ final class SimilarScenarios {
     }
 
     /**
-     * The words for {@code anachron list}: a setting in which the variants differ, if it is a tag of this protocol's scenarios; else the
-     * protocol, and "availability" after an outage.
+     * The words for {@code anachron list}: a setting in which the variants differ, if it is a tag
+     * of this protocol's scenarios; else the protocol, and "availability" after an outage.
      */
     private static String searchWords(List<Judged> runs, List<Heading> catalogue) {
         String protocol = protocol(runs.getFirst());

@@ -23,13 +23,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Prints the lines of {@code run} about slides: the files of each slide in {@code slides:}, the requests and elections that its arrows
- * show, and a note if a diagram is crowded. It also words the automatic diagram as a {@code slides:} entry to copy.
+ * Prints the lines of {@code run} about slides: the files of each slide in {@code slides:}, the
+ * requests and elections that its arrows show, and a note if a diagram is crowded. It also words
+ * the automatic diagram as a {@code slides:} entry to copy.
  */
 final class SlideLines {
     private SlideLines() {}
 
-    /** Prints each slide's files and arrows. Notices go to the error stream, so that they also appear beside JSON. */
+    /**
+     * Prints each slide's files and arrows. Notices go to the error stream, so that they also
+     * appear beside JSON.
+     */
     static void print(Report report, Path folder, Terminal terminal, boolean json) {
         for (SlideContent slide : SlideContent.of(report)) {
             List<String> files = Stream.of(".png", ".svg", ".mmd")
@@ -54,7 +58,10 @@ final class SlideLines {
                         "Note: " + name + ".png is crowded. Choose its requests with 'slides:'."));
     }
 
-    /** The first automatic diagram that was written, is crowded, and has no slide of the author in its place. */
+    /**
+     * The first automatic diagram that was written, is crowded, and has no slide of the author in
+     * its place.
+     */
     private static Optional<String> crowded(
             Report report, List<SlideContent> authored, Path folder) {
         Judged main = report.main();
@@ -71,7 +78,10 @@ final class SlideLines {
                         && MessageDiagram.of(main, report.summary()).isCrowded());
     }
 
-    /** Lines that name the files to show before and after a slide, and the footnotes that a bare picture lacks. */
+    /**
+     * Lines that name the files to show before and after a slide, and the footnotes that a bare
+     * picture lacks.
+     */
     private static List<String> remarks(SlideContent slide, Path folder) {
         List<String> lines = new ArrayList<>();
         IntStream.iterate(1, index -> index + 1)
@@ -102,7 +112,10 @@ final class SlideLines {
                 + SimTime.moment(found.cause().fromNanos());
     }
 
-    /** The {@code slides:} entry that draws the same arrows as the automatic diagram; empty if that shows no request and no election. */
+    /**
+     * The {@code slides:} entry that draws the same arrows as the automatic diagram; empty if that
+     * shows no request and no election.
+     */
     static Optional<String> automatic(Report report) {
         Judged main = report.main();
         List<String> names = DiagramChoice.of(main, report.summary()).stream()

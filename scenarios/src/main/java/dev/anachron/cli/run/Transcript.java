@@ -54,7 +54,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints the results of one variant: verdicts, numbers, expectations, and the stories of its violations. {@link ShortTranscript} uses only some parts. */
+/**
+ * Prints the results of one variant: verdicts, numbers, expectations, and the stories of its
+ * violations. {@link ShortTranscript} uses only some parts.
+ */
 public record Transcript(Terminal terminal, Layout layout) {
     /** The width of the left column, whose longest text is {@code as expected}. */
     private static final int LABEL_WIDTH = 11;
@@ -62,7 +65,10 @@ public record Transcript(Terminal terminal, Layout layout) {
     /** The steps that have room on one screen. */
     private static final int STEPS_AT_MOST = 10;
 
-    /** Prints all results of a variant. Its main story is among them, even if no expectation names it. */
+    /**
+     * Prints all results of a variant. Its main story is among them, even if no expectation names
+     * it.
+     */
     void variant(Judged judged, RunSummary summary, String settings) {
         layout.line("");
         layout.line(terminal.bold(judged.variant().name()) + changes(judged));
@@ -190,7 +196,9 @@ public record Transcript(Terminal terminal, Layout layout) {
         if (!drawn.isNothing()) {
             field(
                     "drawn",
-                    drawn.values().stream().map(value -> value.name() + " " + value.text()).collect(Collectors.joining("; ")));
+                    drawn.values().stream()
+                            .map(value -> value.name() + " " + value.text())
+                            .collect(Collectors.joining("; ")));
         }
     }
 
@@ -268,7 +276,9 @@ public record Transcript(Terminal terminal, Layout layout) {
     private void printReason(List<Finding> alike) {
         Verdict verdict = alike.getFirst().verdict();
         String word = terminal.coloured(verdict.status(), Findings.word(verdict.status()));
-        String names = alike.stream().map(finding -> finding.subject().key()).collect(Collectors.joining(", "));
+        String names = alike.stream()
+                .map(finding -> finding.subject().key())
+                .collect(Collectors.joining(", "));
         layout.line("  ", names + " " + word + ": " + verdict.reason());
     }
 
@@ -281,7 +291,10 @@ public record Transcript(Terminal terminal, Layout layout) {
         }
     }
 
-    /** Prints how the finding came about. The first story of a run has the author's notes between its sentences. */
+    /**
+     * Prints how the finding came about. The first story of a run has the author's notes between
+     * its sentences.
+     */
     public void story(Judged judged, Finding finding, boolean captions) {
         List<StepResult> story = story(judged, finding);
         steps(captions ? Steps.among(story, judged) : story);
@@ -303,7 +316,10 @@ public record Transcript(Terminal terminal, Layout layout) {
         }
     }
 
-    /** Prints the first steps of a run that has no story. Operations without a note are in the table of its script. */
+    /**
+     * Prints the first steps of a run that has no story. Operations without a note are in the table
+     * of its script.
+     */
     void fewSteps(Judged judged) {
         List<StepResult> steps = Steps.of(judged).stream()
                 .filter(step -> step.operation() < 0 || !step.caption().isEmpty())
@@ -316,7 +332,10 @@ public record Transcript(Terminal terminal, Layout layout) {
         }
     }
 
-    /** Keeps only the author's note of a step if the script is short, since its table shows the step's result. */
+    /**
+     * Keeps only the author's note of a step if the script is short, since its table shows the
+     * step's result.
+     */
     private static StepResult noteAlone(StepResult step, Judged judged) {
         return !step.caption().isEmpty() && OfferedLoad.hasShortScript(judged.setup())
                 ? step.withoutResult()
@@ -345,7 +364,9 @@ public record Transcript(Terminal terminal, Layout layout) {
     }
 
     private static List<StepResult> asSteps(List<Verdict.Evidence> steps) {
-        return steps.stream().map(step -> new StepResult(step.atNanos(), step.operation(), "", step.text())).toList();
+        return steps.stream()
+                .map(step -> new StepResult(step.atNanos(), step.operation(), "", step.text()))
+                .toList();
     }
 
     private void steps(List<StepResult> steps) {
@@ -426,7 +447,9 @@ public record Transcript(Terminal terminal, Layout layout) {
 
     /** How many expectations were met; empty if there were none. */
     Optional<String> conclusion(Report report) {
-        List<Met> outcomes = report.variants().stream().flatMap(judged -> judged.expectations().stream()).toList();
+        List<Met> outcomes = report.variants().stream()
+                .flatMap(judged -> judged.expectations().stream())
+                .toList();
         long all = outcomes.size();
         if (all == 0) {
             return Optional.empty();
@@ -435,9 +458,12 @@ public record Transcript(Terminal terminal, Layout layout) {
                 .mapToLong(judged -> new Vacuity(judged).untested().size())
                 .sum();
         long met = report.variants().stream()
-                .mapToLong(judged -> judged.expectations().stream().filter(outcome -> outcome.met() && !new Vacuity(judged).idle(outcome)).count())
+                .mapToLong(judged -> judged.expectations().stream()
+                        .filter(outcome -> outcome.met() && !new Vacuity(judged).idle(outcome))
+                        .count())
                 .sum();
-        long undecided = all - met - untested - outcomes.stream().filter(Met::refuted).count();
+        long undecided =
+                all - met - untested - outcomes.stream().filter(Met::refuted).count();
         String count = met + " of " + all + " expectations of the scenario met"
                 + (undecided == 0 ? "" : ", " + undecided + " expected only with some seeds")
                 + (untested == 0 ? "" : ", " + untested + " untested");

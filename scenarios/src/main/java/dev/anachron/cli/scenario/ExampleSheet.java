@@ -12,8 +12,9 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Reads the sheet of example lines for scenarios, {@code examples.txt}. {@code help validate} prints it whole; for a scenario with errors,
- * it chooses and prints the lines that are most like each mistake.
+ * Reads the sheet of example lines for scenarios, {@code examples.txt}. {@code help validate}
+ * prints it whole; for a scenario with errors, it chooses and prints the lines that are most like
+ * each mistake.
  */
 public final class ExampleSheet {
     private static final String MARK_SEPARATOR = "  ## ";
@@ -23,14 +24,19 @@ public final class ExampleSheet {
     private ExampleSheet() {}
 
     public static List<String> lines() {
-        return linesWithMarks().stream().map(line -> line.split(MARK_SEPARATOR, -1)[0]).toList();
+        return linesWithMarks().stream()
+                .map(line -> line.split(MARK_SEPARATOR, -1)[0])
+                .toList();
     }
 
     private static List<String> linesWithMarks() {
         return Resources.text(ExampleSheet.class, "examples.txt").lines().toList();
     }
 
-    /** Prints the samples for these files. Call it before printing their problems, so that those stay on the screen. */
+    /**
+     * Prints the samples for these files. Call it before printing their problems, so that those
+     * stay on the screen.
+     */
     public static void printSamples(List<Topics> files, PrintWriter err) {
         if (files.stream().allMatch(file -> file.topics().isEmpty())) {
             return;
@@ -39,7 +45,10 @@ public final class ExampleSheet {
         List<Sample> chosen = files.stream()
                 .flatMap(file -> file.topics().stream()
                         .flatMap(topic -> choose(
-                                all.stream().filter(sample -> sample.fits(file.protocol())).toList(), topic)))
+                                all.stream()
+                                        .filter(sample -> sample.fits(file.protocol()))
+                                        .toList(),
+                                topic)))
                 .toList();
         err.println("For examples of all sections, type: anachron help validate");
         if (!chosen.isEmpty()) {
@@ -82,7 +91,10 @@ public final class ExampleSheet {
         return samples;
     }
 
-    /** Chooses the samples for one mistake. A mistake in a variant gets a sample variant, and a sample of the section that the variant changes. */
+    /**
+     * Chooses the samples for one mistake. A mistake in a variant gets a sample variant, and a
+     * sample of the section that the variant changes.
+     */
     private static Stream<Sample> choose(List<Sample> samples, Topic topic) {
         List<String> path = topic.path();
         Stream<Sample> chosen = best(samples, path.getFirst(), topic);
@@ -92,7 +104,10 @@ public final class ExampleSheet {
         return chosen.distinct().limit(PER_PROBLEM);
     }
 
-    /** The samples that correct the mistaken word, or else the section's sample that is most like the mistake. */
+    /**
+     * The samples that correct the mistaken word, or else the section's sample that is most like
+     * the mistake.
+     */
     private static Stream<Sample> best(List<Sample> samples, String section, Topic topic) {
         List<String> words = Stream.concat(topic.path().stream(), Stream.of(topic.value()))
                 .map(word -> word.replace('_', '-'))

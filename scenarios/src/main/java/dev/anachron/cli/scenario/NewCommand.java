@@ -93,7 +93,10 @@ public final class NewCommand extends Subcommand {
         return Exit.OK;
     }
 
-    /** Writes the scenario and its schema. An existing schema with other content may be in use, so the new one then gets a number in its name. */
+    /**
+     * Writes the scenario and its schema. An existing schema with other content may be in use, so
+     * the new one then gets a number in its name.
+     */
     private void writeScenario() throws CannotWriteException {
         Path scenario = out.resolve(name + ".yaml");
         if (Files.exists(scenario)) {
@@ -144,7 +147,10 @@ public final class NewCommand extends Subcommand {
         line("  mvn test -f " + Shell.quoted(folder.toString()));
     }
 
-    /** The POM's entry for the Maven repository that an installed Anachron brings along; empty without one. */
+    /**
+     * The POM's entry for the Maven repository that an installed Anachron brings along; empty
+     * without one.
+     */
     private static String repositories() {
         Path repository = Installation.beside("repository");
         return Files.isDirectory(repository)

@@ -9,8 +9,9 @@ import java.util.stream.Stream;
  * One line of the example sheet.
  *
  * @param section the key at the top level to which it belongs
- * @param marks the words after {@code ##}, which are not printed: {@code +raft} for the only protocols that it fits,
- *     {@code -lock} for one that it does not fit, and {@code clients.node} for a mistaken word in a section that it corrects
+ * @param marks the words after {@code ##}, which are not printed: {@code +raft} for the only
+ *     protocols that it fits, {@code -lock} for one that it does not fit, and {@code clients.node}
+ *     for a mistaken word in a section that it corrects
  */
 record Sample(String section, String text, List<String> marks) {
     private static final Pattern PROTOCOL = Pattern.compile("(?:protocol|system): ([a-z-]+)");

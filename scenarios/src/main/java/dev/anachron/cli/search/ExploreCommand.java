@@ -45,7 +45,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code anachron explore}: tries every order of messages, timeouts and crashes. It repeats a counterexample as an ordinary run, and writes that result. */
+/**
+ * {@code anachron explore}: tries every order of messages, timeouts and crashes. It repeats a
+ * counterexample as an ordinary run, and writes that result.
+ */
 @Command(
         name = "explore",
         description = {
@@ -221,7 +224,10 @@ public final class ExploreCommand extends Subcommand {
         }
     }
 
-    /** The steps of a counterexample as an ordinary run; null if this run does not break the promise. */
+    /**
+     * The steps of a counterexample as an ordinary run; null if this run does not break the
+     * promise.
+     */
     private static @Nullable Specimen specimen(Counterexample found, String name) throws Exception {
         try (TraceStores stores = TraceStores.temporary()) {
             for (long stepNanos : STEP_GAPS_NANOS) {

@@ -36,8 +36,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code anachron hunt}: chooses faults, sizes and load until a cluster fails, then shrinks each finding and writes it as a result. A
- * "lookalike" is a failed run that resembles another finding; it is reported only if it still differs after shrinking.
+ * {@code anachron hunt}: chooses faults, sizes and load until a cluster fails, then shrinks each
+ * finding and writes it as a result. A "lookalike" is a failed run that resembles another finding;
+ * it is reported only if it still differs after shrinking.
  */
 @Command(
         name = "hunt",
@@ -139,7 +140,9 @@ public final class HuntCommand extends Subcommand {
                 new HuntProgress(terminal(), budget, folder(root, scenario, variant, 1))) {
             Hunt.Result result = hunt.run(
                     scenario.seed(), budget, machines.engine, machines.master, jobs, progress);
-            List<FailedRun> all = Stream.concat(result.failedRuns().stream(), result.lookalikes().stream()).toList();
+            List<FailedRun> all = Stream.concat(
+                            result.failedRuns().stream(), result.lookalikes().stream())
+                    .toList();
             progress.found(all);
             if (all.isEmpty() || hunting.all) {
                 text.statistics(result.statistics(), result.failedRuns().size());

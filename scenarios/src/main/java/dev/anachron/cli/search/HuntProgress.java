@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Shows the progress of a hunt. If it is interrupted, it writes the scenario of each finding, as small as it is by then. */
+/**
+ * Shows the progress of a hunt. If it is interrupted, it writes the scenario of each finding, as
+ * small as it is by then.
+ */
 final class HuntProgress implements Hunt.Watcher, AutoCloseable {
     private final Terminal terminal;
     private final Hunt.Budget budget;
@@ -24,7 +27,9 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
     private final ProgressLine line;
     private final ShutdownHook onInterrupt;
 
-    /** The findings that are in no result yet, each with the YAML of its smallest scenario so far. */
+    /**
+     * The findings that are in no result yet, each with the YAML of its smallest scenario so far.
+     */
     private final Map<FailedRun, Supplier<String>> unwritten = new LinkedHashMap<>();
 
     private long startedRuns;

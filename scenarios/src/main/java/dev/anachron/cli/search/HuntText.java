@@ -26,7 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Prints the texts of a hunt: what it will vary, its statistics, the situations that no run reached, and each finding with its smallest scenario. */
+/**
+ * Prints the texts of a hunt: what it will vary, its statistics, the situations that no run
+ * reached, and each finding with its smallest scenario.
+ */
 record HuntText(Terminal terminal, boolean details) {
 
     private static final int LABEL_WIDTH = 12;

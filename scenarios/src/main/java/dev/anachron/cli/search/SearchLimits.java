@@ -22,12 +22,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** After a hunt or exploration that found nothing, prints the promises that it judged, and those that an ordinary run of the scenario violates anyway. */
+/**
+ * After a hunt or exploration that found nothing, prints the promises that it judged, and those
+ * that an ordinary run of the scenario violates anyway.
+ */
 record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
     /** The plain run must not take longer than a short search. */
     private static final RunLimits PLAIN_RUN_LIMITS = RunLimits.ofEvents(2_000_000);
 
-    /** Returns the promises that the plain run breaks and the search did not judge, the main one first. */
+    /**
+     * Returns the promises that the plain run breaks and the search did not judge, the main one
+     * first.
+     */
     List<String> print(Collection<String> judged, Scenario scenario, Variant variant)
             throws IOException {
         Layout layout = Layout.wrapping(terminal);

@@ -161,7 +161,10 @@ public final class ShrinkCommand extends Subcommand {
         return sentences;
     }
 
-    /** Sentences about the faults and the seed that the search put in, since users expect it only to remove things. */
+    /**
+     * Sentences about the faults and the seed that the search put in, since users expect it only to
+     * remove things.
+     */
     private static List<String> replacements(Judged given, Judged smallest) {
         List<FaultType> added = new ArrayList<>();
         smallest.setup().faults().forEach(fault -> added.add(fault.fault().type()));

@@ -31,7 +31,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code anachron sweep}: runs a scenario with many seeds, and with every combination of some settings. */
+/**
+ * {@code anachron sweep}: runs a scenario with many seeds, and with every combination of some
+ * settings.
+ */
 @Command(
         name = "sweep",
         description =

@@ -41,7 +41,10 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
         this.onInterrupt = ShutdownHook.add(this::sayHowToGoOn);
     }
 
-    /** Writes the results after the last run. A terminal counts the seconds; a log gets a line if the sweep is large. */
+    /**
+     * Writes the results after the last run. A terminal counts the seconds; a log gets a line if
+     * the sweep is large.
+     */
     static <E extends Exception> Summary writing(
             Terminal terminal, Design design, WorkLine.Work<Summary, E> work) throws E {
         String what = "writing the results of " + Counts.of(design.cells().size(), "setting");

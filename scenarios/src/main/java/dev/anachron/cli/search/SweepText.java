@@ -24,7 +24,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints the results of a sweep: its answer, its table, the commands for failing runs, and the paths. */
+/**
+ * Prints the results of a sweep: its answer, its table, the commands for failing runs, and the
+ * paths.
+ */
 final class SweepText {
     private static final int SEEDS_SHOWN = 8;
     private static final int PROBLEMS_AT_MOST = 8;
@@ -102,12 +105,15 @@ final class SweepText {
     }
 
     private void printExpectations() {
-        List<ExpectationResult> all =
-                summary.tallies().stream().flatMap(tally -> tally.expectations().stream()).toList();
+        List<ExpectationResult> all = summary.tallies().stream()
+                .flatMap(tally -> tally.expectations().stream())
+                .toList();
         if (all.isEmpty()) {
             return;
         }
-        long met = all.stream().filter(result -> result.outcome() == SearchOutcome.MET).count();
+        long met = all.stream()
+                .filter(result -> result.outcome() == SearchOutcome.MET)
+                .count();
         layout.line(met + " of " + all.size() + " expectations of the scenario met."
                 + answer.meetingExpectations()
                         .filter(text -> summary.outcome() != SearchOutcome.MET)

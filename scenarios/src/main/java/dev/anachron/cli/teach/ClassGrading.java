@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Grades the submissions of a class and writes the table of their points. Each runs in a Java process of its own, so that none can harm
- * another's grading.
+ * Grades the submissions of a class and writes the table of their points. Each runs in a Java
+ * process of its own, so that none can harm another's grading.
  *
  * @param arguments the arguments of {@code grade} that all submissions share
  */
@@ -105,7 +105,9 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
         return Files.isDirectory(code) ? name : name.replaceFirst("\\.\\w+$", "");
     }
 
-    /** Grades one submission in a new process, and returns its exit code; -1 if it took too long. */
+    /**
+     * Grades one submission in a new process, and returns its exit code; -1 if it took too long.
+     */
     private int run(Path code, String student, Path folder, Path log)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(

@@ -35,8 +35,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code anachron grade}: awards points to a student's protocol for the tasks of a lab, prints them with hints, and writes the grading
- * files. For a whole class, it checks the folder of submissions and hands it to {@link ClassGrading}.
+ * {@code anachron grade}: awards points to a student's protocol for the tasks of a lab, prints them
+ * with hints, and writes the grading files. For a whole class, it checks the folder of submissions
+ * and hands it to {@link ClassGrading}.
  */
 @Command(
         name = "grade",
@@ -75,7 +76,10 @@ public final class GradeCommand extends Subcommand {
                     + " your own code, or a disposable machine.")
     boolean trusted;
 
-    /** Set when a class is graded: the folders with all submissions and all grades, which this student's code must not read. */
+    /**
+     * Set when a class is graded: the folders with all submissions and all grades, which this
+     * student's code must not read.
+     */
     @Option(names = "--hide", hidden = true)
     List<Path> hidden = new ArrayList<>();
 
@@ -129,7 +133,10 @@ public final class GradeCommand extends Subcommand {
         }
     }
 
-    /** Writes the files for code that cannot be loaded, since a grading service needs them for each submission. */
+    /**
+     * Writes the files for code that cannot be loaded, since a grading service needs them for each
+     * submission.
+     */
     public void giveNoPoints(String why) {
         if (student == null) {
             return;

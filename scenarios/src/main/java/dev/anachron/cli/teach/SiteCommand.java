@@ -57,7 +57,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code anachron site}: writes web pages that a course can publish: scenarios, lessons, exercises, sweeps, the manual and an index. */
+/**
+ * {@code anachron site}: writes web pages that a course can publish: scenarios, lessons, exercises,
+ * sweeps, the manual and an index.
+ */
 @Command(
         name = "site",
         description = "Writes a static site: every scenario's page, an index, and the manual.")
@@ -225,7 +228,10 @@ public final class SiteCommand extends Subcommand {
                         experiment.trials().loaded().scenario().name().equals(scenario));
     }
 
-    /** The scenarios that the course may use. The built-in course would not fit a user's scenario that has a name of the catalogue. */
+    /**
+     * The scenarios that the course may use. The built-in course would not fit a user's scenario
+     * that has a name of the catalogue.
+     */
     private Map<String, Source> courseSources() {
         Map<String, Source> fitting = new HashMap<>(sources);
         fitting.values().removeIf(source -> syllabus == null && source.file());
@@ -255,7 +261,9 @@ public final class SiteCommand extends Subcommand {
                 + " https://example.org/course/");
     }
 
-    /** Reads the syllabus, whose lessons may name the scenarios of the site and of the catalogue. */
+    /**
+     * Reads the syllabus, whose lessons may name the scenarios of the site and of the catalogue.
+     */
     private Syllabus course(List<Site.Part> parts)
             throws InvalidScenarioException, UnreadableFileException, IOException {
         List<String> names = Stream.concat(
@@ -268,7 +276,10 @@ public final class SiteCommand extends Subcommand {
         return SyllabusReader.read(Source.read(syllabus.toString(), "a syllabus"), names);
     }
 
-    /** The lessons' exercises for the page's editor. Fails if one has a flaw; empty without an engine for browsers. */
+    /**
+     * The lessons' exercises for the page's editor. Fails if one has a flaw; empty without an
+     * engine for browsers.
+     */
     private List<Practice> practices(Syllabus course) throws InvalidScenarioException {
         List<Practice> practices = new ArrayList<>();
         for (Lesson lesson : course.lessons()) {
@@ -295,7 +306,10 @@ public final class SiteCommand extends Subcommand {
                 : loaded.notices();
     }
 
-    /** The pages of the "Break it" exercises; fails if one has a flaw. An exercise is left out if a scenario's page has its name. */
+    /**
+     * The pages of the "Break it" exercises; fails if one has a flaw. An exercise is left out if a
+     * scenario's page has its name.
+     */
     private List<ChallengePage> challenges(Syllabus course) throws InvalidScenarioException {
         List<ChallengePage> pages = new ArrayList<>();
         for (ChallengePage page : ChallengePage.all(course, courseSources())) {

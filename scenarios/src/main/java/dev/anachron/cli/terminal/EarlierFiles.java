@@ -19,7 +19,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The files of a result folder before a command writes into it. Afterwards it prints what the command replaced, moved or removed.
+ * The files of a result folder before a command writes into it. Afterwards it prints what the
+ * command replaced, moved or removed.
  *
  * @param named the folder as the user wrote it
  * @param identity what tells this result from a different one; empty if the folder has no result
@@ -62,7 +63,10 @@ public record EarlierFiles(
         to.flush();
     }
 
-    /** Says what the command has moved, replaced or removed. A removed folder is listed without its files. */
+    /**
+     * Says what the command has moved, replaced or removed. A removed folder is listed without its
+     * files.
+     */
     public void tellReplaced(PrintWriter to) {
         boolean movedAside = false;
         for (EarlierResults.Move move : InputFiles.moves()) {

@@ -16,8 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Prints a table within the terminal's width, and never splits a word or number. If it is too wide, headings and texts take
- * several lines, the names of groups get lines of their own, or the last columns continue in a second table.
+ * Prints a table within the terminal's width, and never splits a word or number. If it is too wide,
+ * headings and texts take several lines, the names of groups get lines of their own, or the last
+ * columns continue in a second table.
  */
 public final class FittedTable {
     private static final String GAP = "  ";
@@ -25,7 +26,10 @@ public final class FittedTable {
     /** A text is hard to read in a narrower column. */
     private static final int MIN_TEXT_WIDTH = 18;
 
-    /** This frequent heading would make its column three times as wide as its cells, so it may be hyphenated. */
+    /**
+     * This frequent heading would make its column three times as wide as its cells, so it may be
+     * hyphenated.
+     */
     private static final String LONG_HEADING = Promise.LINEARIZABLE.key();
 
     private static final List<String> HYPHENATED = List.of("linear-", "izable");
@@ -55,7 +59,10 @@ public final class FittedTable {
         }
     }
 
-    /** Like {@link #print(RunTable, Terminal)}, but with the common values and the notes directly below the tables. */
+    /**
+     * Like {@link #print(RunTable, Terminal)}, but with the common values and the notes directly
+     * below the tables.
+     */
     public static void printBriefly(RunTable table, Terminal terminal) {
         Layout layout = Layout.wrapping(terminal);
         table.parts().forEach(part -> print(part, terminal));
@@ -77,7 +84,10 @@ public final class FittedTable {
         fitted.print(fitted.allColumns());
     }
 
-    /** Tells the makers of tables what fits into this terminal: a table that need not be split in two. */
+    /**
+     * Tells the makers of tables what fits into this terminal: a table that need not be split in
+     * two.
+     */
     public static Room room(Terminal terminal, boolean details) {
         return Room.ofTerminal(details, table -> {
             FittedTable fitted = new FittedTable(table, terminal);
@@ -97,7 +107,9 @@ public final class FittedTable {
         return IntStream.range(0, table.headings().size()).boxed().toList();
     }
 
-    /** Whether the table fits if the first cell of each row gets a line of its own above the others. */
+    /**
+     * Whether the table fits if the first cell of each row gets a line of its own above the others.
+     */
     private boolean fitsBelowNames(List<Integer> columns) {
         return columns.size() > 1
                 && (table.kind(0) == Table.Kind.SECTION
@@ -163,7 +175,10 @@ public final class FittedTable {
                 .toList();
     }
 
-    /** The width of each column. Headings are broken into lines before cells are, since that costs only one line. */
+    /**
+     * The width of each column. Headings are broken into lines before cells are, since that costs
+     * only one line.
+     */
     private int[] widths(List<Integer> columns, int room) {
         int[] least = columns.stream().mapToInt(this::narrowest).toArray();
         int[] cells =

@@ -11,7 +11,10 @@ import dev.anachron.scenario.Scenario;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the heading of a run before it begins: the scenario's name, seed, set-up, changes and question. Then it shows the run's progress. */
+/**
+ * Prints the heading of a run before it begins: the scenario's name, seed, set-up, changes and
+ * question. Then it shows the run's progress.
+ */
 public final class Headline implements Progress {
     private final Terminal terminal;
     private final boolean heading;
@@ -69,7 +72,9 @@ public final class Headline implements Progress {
         }
     }
 
-    /** Prints the notices, a warning if the run is too large, and the heading without the question. */
+    /**
+     * Prints the notices, a warning if the run is too large, and the heading without the question.
+     */
     public void withoutQuestion(Scenario scenario) {
         notices.forEach(terminal::remark);
         RunSize.warn(

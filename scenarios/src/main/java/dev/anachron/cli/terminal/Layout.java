@@ -20,7 +20,9 @@ public record Layout(PrintWriter out, int width) {
     private static final String GAP = "  ";
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
 
-    /** Any space, except that between a number and its unit or its sign, or before a separating dot. */
+    /**
+     * Any space, except that between a number and its unit or its sign, or before a separating dot.
+     */
     private static final Pattern BREAK =
             Pattern.compile("(?<![\\d>]) (?!·)|(?<=\\d) (?!m?s\\b|%|·)");
 

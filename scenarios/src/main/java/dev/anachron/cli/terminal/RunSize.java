@@ -10,14 +10,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Estimates the size of runs before they begin. It refuses none, since busy clients skip requests. */
+/**
+ * Estimates the size of runs before they begin. It refuses none, since busy clients skip requests.
+ */
 public final class RunSize {
     /** Less than keeping and judging a request takes, so that a run that fits gets no warning. */
     private static final int BYTES_PER_REQUEST = 200;
 
     private RunSize() {}
 
-    /** The requests of all clients. One that waits for answers is taken to wait for the longest round trip. */
+    /**
+     * The requests of all clients. One that waits for answers is taken to wait for the longest
+     * round trip.
+     */
     public static double requests(Setup setup) {
         List<NodeId> nodes = setup.cluster().nodes();
         List<NodeId> parties = Stream.concat(

@@ -8,7 +8,8 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
 
 /**
- * The two output streams of a command, with helpers that wrap sentences, colour words and show a progress line.
+ * The two output streams of a command, with helpers that wrap sentences, colour words and show a
+ * progress line.
  *
  * @param out the requested output
  * @param err progress and warnings

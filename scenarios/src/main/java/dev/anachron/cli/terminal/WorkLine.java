@@ -5,8 +5,8 @@ import dev.anachron.base.SimTime;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows on a terminal what a command is doing and for how long, once that takes over a second. It has a thread of its own,
- * since judging and writing cannot tell how far they are.
+ * Shows on a terminal what a command is doing and for how long, once that takes over a second. It
+ * has a thread of its own, since judging and writing cannot tell how far they are.
  */
 public final class WorkLine implements AutoCloseable {
 
@@ -51,7 +51,10 @@ public final class WorkLine implements AutoCloseable {
         return line;
     }
 
-    /** Changes the text. The seconds are not reset, so that several short steps do not add up to a long silence. */
+    /**
+     * Changes the text. The seconds are not reset, so that several short steps do not add up to a
+     * long silence.
+     */
     synchronized void next(String step) {
         activity = step;
     }

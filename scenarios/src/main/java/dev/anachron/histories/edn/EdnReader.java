@@ -42,7 +42,9 @@ public final class EdnReader {
     private static final Pattern WITH_FRACTION = Pattern.compile("[.eEM]");
     private static final Pattern LEADING_ZEROS = Pattern.compile("[-+]?0\\d+");
 
-    /** Stands for a value after {@code #_}. It is recognised by its line 0, which no real value has. */
+    /**
+     * Stands for a value after {@code #_}. It is recognised by its line 0, which no real value has.
+     */
     private static final Edn DISCARDED = new Edn.Nil(0, 0);
 
     private final Characters in;
@@ -455,7 +457,10 @@ public final class EdnReader {
         return restOfWord(line, column);
     }
 
-    /** Reads the rest of a word. An invisible character is dropped after ASCII, but kept in other scripts, where it may join letters. */
+    /**
+     * Reads the rest of a word. An invisible character is dropped after ASCII, but kept in other
+     * scripts, where it may join letters.
+     */
     private String restOfWord(int line, int column) throws IOException, MalformedException {
         while (!endsWord(in.peek())) {
             int next = in.read();

@@ -109,7 +109,10 @@ public final class Values {
         return of(argument);
     }
 
-    /** A list whose items may be texts. These become words, since checkers would otherwise join appended texts into one. */
+    /**
+     * A list whose items may be texts. These become words, since checkers would otherwise join
+     * appended texts into one.
+     */
     public static Value list(Edn edn) {
         return edn instanceof Edn.Vec vec && !vec.items().isEmpty()
                 ? new Value.Listing(vec.items().stream().map(Values::element).toList())

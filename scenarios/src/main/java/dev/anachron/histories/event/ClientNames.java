@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Notes names that may mean one client, since a session that is split in two hides its violations. */
+/**
+ * Notes names that may mean one client, since a session that is split in two hides its violations.
+ */
 public final class ClientNames {
     private final Findings findings;
     private final Set<String> seen = new HashSet<>();

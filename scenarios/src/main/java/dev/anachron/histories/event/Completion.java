@@ -8,8 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills in what a history omits, and passes the events on: an invocation before each result, or a process of its own for each operation.
- * The order that this makes up must not be judged; {@link KnownOrder} says which one is real.
+ * Fills in what a history omits, and passes the events on: an invocation before each result, or a
+ * process of its own for each operation. The order that this makes up must not be judged;
+ * {@link KnownOrder} says which one is real.
  */
 public final class Completion implements Events {
     private final KnownOrder order;
@@ -93,7 +94,10 @@ public final class Completion implements Events {
                 result.loggedNanos());
     }
 
-    /** Ends the only open operation, or the only one that fits. A guess could make up an order of real time. */
+    /**
+     * Ends the only open operation, or the only one that fits. A guess could make up an order of
+     * real time.
+     */
     private void end(Event event) {
         List<Event> fitting = openInvocations.size() == 1
                 ? openInvocations

@@ -11,7 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The beginning or the end of an operation, from any format, with the error messages about its missing or wrong fields.
+ * The beginning or the end of an operation, from any format, with the error messages about its
+ * missing or wrong fields.
  *
  * @param process a number, or a word for a process that is not a client
  * @param type {@code :invoke}, {@code :ok}, {@code :fail} or {@code :info}
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param error the reason for a failure or an unknown outcome; null for none
  * @param fields all fields of the event; null if there are no others
  * @param place the place of the event
- * @param loggedNanos when a logger wrote it, from the first event on; {@link Recorded#UNKNOWN} if it is not from a log
+ * @param loggedNanos when a logger wrote it, from the first event on; {@link Recorded#UNKNOWN} if
+ *     it is not from a log
  */
 public record Event(
         @Nullable Edn process,

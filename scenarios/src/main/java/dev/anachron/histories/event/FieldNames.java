@@ -12,20 +12,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds misspelt fields. Tools add fields of their own, so a name only counts as misspelt if it is similar to a
- * field that the same event lacks, or begins like it. Each name is reported once.
+ * Finds misspelt fields. Tools add fields of their own, so a name only counts as misspelt if it is
+ * similar to a field that the same event lacks, or begins like it. Each name is reported once.
  */
 public final class FieldNames {
-    /** The limit of the cache of similar names, so that events with ever new names cannot fill the memory. */
+    /**
+     * The limit of the cache of similar names, so that events with ever new names cannot fill the
+     * memory.
+     */
     private static final int MAX_CACHED = 1 << 10;
 
     private static final String NONE = "";
 
-    /** A missing one of these is an error even if a name only begins like it, as "proc" does: nothing can be read without it. */
+    /**
+     * A missing one of these is an error even if a name only begins like it, as "proc" does:
+     * nothing can be read without it.
+     */
     private static final List<String> REQUIRED =
             List.of("type", "process", "outcome", "invokedNanos");
 
-    /** A misspelling of one of these is an error, since the history would be misread; of other fields, it gets a note. */
+    /**
+     * A misspelling of one of these is an error, since the history would be misread; of other
+     * fields, it gets a note.
+     */
     private final List<String> essential;
 
     private final List<String> all;
@@ -66,7 +75,8 @@ public final class FieldNames {
     }
 
     /**
-     * Checks a field's name, and reports it if it is misspelt. Returns the essential field that was meant; null if the name is no error.
+     * Checks a field's name, and reports it if it is misspelt. Returns the essential field that was
+     * meant; null if the name is no error.
      *
      * @param has whether the event has a field
      * @param mark what the file has before a name: a colon in EDN
@@ -115,7 +125,10 @@ public final class FieldNames {
         return null;
     }
 
-    /** Whether a name is the beginning of a field, or begins with it. Too many words begin with {@code f}. */
+    /**
+     * Whether a name is the beginning of a field, or begins with it. Too many words begin with
+     * {@code f}.
+     */
     static boolean beginAlike(String name, String field) {
         if (field.equals("f")) {
             return Stream.of("fn", "fun", "f-", "f_").anyMatch(name::startsWith);
@@ -133,7 +146,10 @@ public final class FieldNames {
         return name.equals("F") ? "f" : nearest == null ? NONE : nearest;
     }
 
-    /** Most histories have no key, index or token, and {@code :pkey} or {@code :tokens} may be something else. */
+    /**
+     * Most histories have no key, index or token, and {@code :pkey} or {@code :tokens} may be
+     * something else.
+     */
     private static boolean isOwnField(String name, String meant) {
         return List.of("key", "index", "token").contains(meant) && name.contains(meant);
     }

@@ -11,7 +11,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects the problems of a history up to a limit, so that reading can continue after each, and the notes on how the history was understood. */
+/**
+ * Collects the problems of a history up to a limit, so that reading can continue after each, and
+ * the notes on how the history was understood.
+ */
 public final class Findings {
     /** The greatest number of problems. With this many, most are consequences of a single one. */
     static final int AT_MOST = 20;

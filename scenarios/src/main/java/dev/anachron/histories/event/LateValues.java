@@ -11,11 +11,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills in the arguments that a history names only at an operation's end. A client that chooses its own values records, for example,
- * {@code :invoke :write nil} and then {@code :ok :write 5}; this becomes a write of 5.
+ * Fills in the arguments that a history names only at an operation's end. A client that chooses its
+ * own values records, for example, {@code :invoke :write nil} and then {@code :ok :write 5}; this
+ * becomes a write of 5.
  */
 public final class LateValues {
-    /** The error for a change of unknown outcome without a value, which could explain any later answer. */
+    /**
+     * The error for a change of unknown outcome without a value, which could explain any later
+     * answer.
+     */
     public static final String NEVER_NAMED =
             "this may have taken effect, but names no value, while other changes name theirs when they end;"
                     + " expected the value that it tried to store or remove";

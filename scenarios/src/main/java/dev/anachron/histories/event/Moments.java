@@ -10,9 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a time to each event of a history, such that times never contradict the order of its operations. The file's {@code :time} may: until
- * 2020, Jepsen read the clock before it ordered the events, and some tests write 0 or -1 for every event. The file's times are used unless
- * some are missing, many are far out of order, or one is a second late; then events are a millisecond apart.
+ * Gives a time to each event of a history, such that times never contradict the order of its
+ * operations. The file's {@code :time} may: until 2020, Jepsen read the clock before it ordered the
+ * events, and some tests write 0 or -1 for every event. The file's times are used unless some are
+ * missing, many are far out of order, or one is a second late; then events are a millisecond apart.
  */
 public final class Moments {
     /** Times may go back this far between events without being taken for a wrong order. */
@@ -37,7 +38,9 @@ public final class Moments {
 
     private int eventCount;
 
-    /** Whether Anachron wrote the history. Then events with equal times happened at the same time. */
+    /**
+     * Whether Anachron wrote the history. Then events with equal times happened at the same time.
+     */
     private boolean fromAnachron;
 
     private @Nullable String remark;
@@ -98,7 +101,10 @@ public final class Moments {
                 invokedNanos, end < 0 ? SimTime.NEVER : Math.max(invokedNanos, recorded[end]));
     }
 
-    /** The time of a nemesis event just before this client event: {@code ownNanos} if the file's times are used, or else the time of that client event. */
+    /**
+     * The time of a nemesis event just before this client event: {@code ownNanos} if the file's
+     * times are used, or else the time of that client event.
+     */
     long between(int event, long ownNanos) {
         if (remark == null && ownNanos != Recorded.UNKNOWN) {
             return Math.max(0, ownNanos);
@@ -118,7 +124,9 @@ public final class Moments {
         }
     }
 
-    /** The time of each event: the file's if it can be used, otherwise one millisecond per event. */
+    /**
+     * The time of each event: the file's if it can be used, otherwise one millisecond per event.
+     */
     private long[] settledTimes() {
         long[] moments = Arrays.copyOf(recorded, eventCount);
         remark = whyUnusable(moments);

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Turns the events of a Jepsen nemesis, the process that injects faults, into faults with a beginning and an end, for reports. Their names
- * are free, so it pairs them by their words: {@code :stop-partition} ends {@code :start-partition}. The words that both share, here
+ * Turns the events of a Jepsen nemesis, the process that injects faults, into faults with a
+ * beginning and an end, for reports. Their names are free, so it pairs them by their words:
+ * {@code :stop-partition} ends {@code :start-partition}. The words that both share, here
  * "partition", are the <i>subject</i>.
  */
 public final class Nemesis {
@@ -83,7 +84,10 @@ public final class Nemesis {
         return faults;
     }
 
-    /** Joins each call with its completion, and drops operations that failed, did nothing or only check. */
+    /**
+     * Joins each call with its completion, and drops operations that failed, did nothing or only
+     * check.
+     */
     private List<NemesisOperation> operations(Moments moments) {
         List<NemesisOperation> operations = new ArrayList<>();
         NemesisOperation called = null;
@@ -109,8 +113,8 @@ public final class Nemesis {
     }
 
     /**
-     * The subjects whose {@code start} starts a server and not a fault: {@code :start} after {@code :kill}, and
-     * {@code :start-node} after {@code :stop-node}.
+     * The subjects whose {@code start} starts a server and not a fault: {@code :start} after
+     * {@code :kill}, and {@code :start-node} after {@code :stop-node}.
      */
     private static Set<String> servers(List<NemesisOperation> operations) {
         Set<String> stopped = operations.stream()
@@ -177,7 +181,10 @@ public final class Nemesis {
                 : subject.isEmpty() ? ofType : List.of();
     }
 
-    /** The candidates that this operation ends. If it names some of their nodes, it ends only the faults that then affect no other node. */
+    /**
+     * The candidates that this operation ends. If it names some of their nodes, it ends only the
+     * faults that then affect no other node.
+     */
     private static List<Open> endedAmong(NemesisOperation end, List<Open> candidates) {
         Set<String> nodes = end.value().nodes();
         if (candidates.stream().allMatch(fault -> Collections.disjoint(fault.left(), nodes))) {

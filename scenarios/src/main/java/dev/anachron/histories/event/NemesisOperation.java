@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An operation of Jepsen's fault injector, from its call to its completion. The words of its name show the type of fault, and whether it
- * begins or ends one.
+ * An operation of Jepsen's fault injector, from its call to its completion. The words of its name
+ * show the type of fault, and whether it begins or ends one.
  *
  * @param words the parts of the operation's {@code :f}
  */
@@ -45,7 +45,10 @@ record NemesisOperation(List<String> words, NemesisValue value, long fromNanos, 
                 nanos);
     }
 
-    /** Jepsen writes two events for an operation, other tools one. Two that list different targets are two operations. */
+    /**
+     * Jepsen writes two events for an operation, other tools one. Two that list different targets
+     * are two operations.
+     */
     boolean isCompletedBy(NemesisOperation next) {
         return words.equals(next.words)
                 && (value.name().equals(next.value.name())
@@ -68,7 +71,10 @@ record NemesisOperation(List<String> words, NemesisValue value, long fromNanos, 
         return words.equals(List.of("fault", "began")) || words.equals(List.of("fault", "ended"));
     }
 
-    /** Whether the name has a fault and its end, as {@code :isolate-then-rejoin} and {@code :kill-restart} do. */
+    /**
+     * Whether the name has a fault and its end, as {@code :isolate-then-rejoin} and
+     * {@code :kill-restart} do.
+     */
     boolean saysWhole() {
         String first = words.getFirst();
         if (ENDS.contains(first)) {

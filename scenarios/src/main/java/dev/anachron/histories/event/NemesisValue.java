@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the {@code :value} of an event of {@code jepsen.nemesis}: a list of target nodes, a result per node, or a <i>grudge</i>, which maps
- * each node to the nodes whose messages it drops in a partition.
+ * Reads the {@code :value} of an event of {@code jepsen.nemesis}: a list of target nodes, a result
+ * per node, or a <i>grudge</i>, which maps each node to the nodes whose messages it drops in a
+ * partition.
  */
 final class NemesisValue {
     private static final String OLD_GRUDGE_PREFIX = "Cut off ";

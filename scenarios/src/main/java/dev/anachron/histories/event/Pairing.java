@@ -20,9 +20,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pairs a history's events into {@link Recorded} operations, and reports those that do not pair. An invocation ends with the next event of
- * the same process. A process has one operation at a time. A process may continue after an {@code :info}, as jepsen.history allows; then
- * the outcome of the earlier operation stays unknown.
+ * Pairs a history's events into {@link Recorded} operations, and reports those that do not pair. An
+ * invocation ends with the next event of the same process. A process has one operation at a time. A
+ * process may continue after an {@code :info}, as jepsen.history allows; then the outcome of the
+ * earlier operation stays unknown.
  */
 public final class Pairing implements Events {
     private final Findings findings;
@@ -56,7 +57,10 @@ public final class Pairing implements Events {
         this.clientNames = new ClientNames(findings);
     }
 
-    /** The operations in the order of their beginnings. An operation without an end may have taken effect. */
+    /**
+     * The operations in the order of their beginnings. An operation without an end may have taken
+     * effect.
+     */
     public List<Recorded> operations() {
         moments.settle(operations);
         withoutValue.forEach(this::reportNoValue);

@@ -22,7 +22,10 @@ public final class Recorded {
     public Edn argument;
     /** The key in Porcupine's format. */
     public @Nullable Edn key;
-    /** Whether the operation is a read after all other operations, when the store has had time to converge. */
+    /**
+     * Whether the operation is a read after all other operations, when the store has had time to
+     * converge.
+     */
     public boolean last;
 
     /** The key in the end of an operation in Porcupine's format. */
@@ -36,9 +39,15 @@ public final class Recorded {
     /** The node that answered. */
     public @Nullable String node;
 
-    /** The number of the event that begins the operation, until {@link Moments} replaces it by its time. */
+    /**
+     * The number of the event that begins the operation, until {@link Moments} replaces it by its
+     * time.
+     */
     public long invokedNanos;
-    /** The number of the event that ends the operation, until {@link Moments} replaces it by its time. */
+    /**
+     * The number of the event that ends the operation, until {@link Moments} replaces it by its
+     * time.
+     */
     public long returnedNanos = SimTime.NEVER;
 
     /** The times of the file; null unless {@link Moments} has moved them. */

@@ -8,18 +8,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the times of a history's events against their order, which decides the verdict. A small step back in time gets a note, since a
- * recorder may log an event late. A <i>swap</i> is an operation that, by its times, ended before an earlier, finished operation began. A
- * wide swap or a very late event is an error: logs were probably joined without sorting.
+ * Checks the times of a history's events against their order, which decides the verdict. A small
+ * step back in time gets a note, since a recorder may log an event late. A <i>swap</i> is an
+ * operation that, by its times, ended before an earlier, finished operation began. A wide swap or a
+ * very late event is an error: logs were probably joined without sorting.
  */
 public final class TimeOrder {
     /** An event that is logged this late is an error, unless it has an {@code :index}. */
     private static final long STALL_NANOS = SimTime.seconds(1);
 
-    /** A swap across this share of the history's duration is wide, too, since the unit of the times may be wrong. */
+    /**
+     * A swap across this share of the history's duration is wide, too, since the unit of the times
+     * may be wrong.
+     */
     private static final double FAR_SHARE = 0.25;
 
-    /** An invocation; {@code after} is the time of the latest invocation among the operations that ended before it in the order of events. */
+    /**
+     * An invocation; {@code after} is the time of the latest invocation among the operations that
+     * ended before it in the order of events.
+     */
     private record Call(double time, double after) {}
 
     private final Map<String, Call> open = new HashMap<>();
@@ -33,7 +40,9 @@ public final class TimeOrder {
     private final boolean realTime;
     private final Findings findings;
 
-    /** The latest time of all events, or of each process if only the order within a process counts. */
+    /**
+     * The latest time of all events, or of each process if only the order within a process counts.
+     */
     private final Map<String, Long> latestNanos = new HashMap<>();
 
     private @Nullable Edn previous;

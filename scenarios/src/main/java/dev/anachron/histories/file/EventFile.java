@@ -24,9 +24,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Reads the events of a history file in any layout, and gives them to a reader in their order, with omitted invocations or processes filled
- * in. As in Jepsen, the order is that of {@code :index} if every event of a client has one. An index that repeats gives no order, so that
- * of the file counts.
+ * Reads the events of a history file in any layout, and gives them to a reader in their order, with
+ * omitted invocations or processes filled in. As in Jepsen, the order is that of {@code :index} if
+ * every event of a client has one. An index that repeats gives no order, so that of the file
+ * counts.
  */
 final class EventFile {
     private final Rereadable file;
@@ -48,9 +49,11 @@ final class EventFile {
     }
 
     /**
-     * Returns a reader that has taken all events. The events are kept in memory only if they must be sorted.
+     * Returns a reader that has taken all events. The events are kept in memory only if they must
+     * be sorted.
      *
-     * @param worthSorting tests the first reader, which got the events in the file's order, for whether a second, sorted reading is needed
+     * @param worthSorting tests the first reader, which got the events in the file's order, for
+     *     whether a second, sorted reading is needed
      */
     <E extends Events> E readInto(Supplier<E> readers, Predicate<E> worthSorting, Findings findings)
             throws IOException, MalformedException {
@@ -92,7 +95,9 @@ final class EventFile {
         sorted.forEach(survey.completing(events, findings)::take);
     }
 
-    /** Notes a repeated index. If the times contradict the order of the file, too, no order is left. */
+    /**
+     * Notes a repeated index. If the times contradict the order of the file, too, no order is left.
+     */
     private static void repeated(Edn index, List<Event> inFile, Findings findings) {
         long latest = 0;
         long lastIndex = Recorded.UNKNOWN;

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * run.
  */
 public final class JepsenFolder {
-    /** The files in the folder of a run, the best ones first. A run that was stopped has only its log. */
+    /**
+     * The files in the folder of a run, the best ones first. A run that was stopped has only its
+     * log.
+     */
     private static final List<String> FILES = List.of(
             "history.edn",
             "history.edn.gz",
@@ -35,7 +38,8 @@ public final class JepsenFolder {
     private JepsenFolder() {}
 
     /**
-     * The history in a folder, or the {@link #RESULT} of the only result in it; null if there is none.
+     * The history in a folder, or the {@link #RESULT} of the only result in it; null if there is
+     * none.
      *
      * @throws IllFormedHistoryException if there are several, and no link names the latest
      */

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** A file that can be read several times, even if it is a pipe: the content of a pipe is kept in memory. */
+/**
+ * A file that can be read several times, even if it is a pipe: the content of a pipe is kept in
+ * memory.
+ */
 public final class Rereadable {
     private final Path path;
     private byte @Nullable [] piped;

@@ -24,13 +24,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a file as a history of transactions.
  *
- * <p>Transactions that all have one operation remain transactions if {@code --level} names an isolation level, or if
- * both {@code :f} and {@code --level} are missing.
+ * <p>Transactions that all have one operation remain transactions if {@code --level} names an
+ * isolation level, or if both {@code :f} and {@code --level} are missing.
  */
 public final class TransactionFile {
     private TransactionFile() {}
 
-    /** Which histories are read as transactions although each transaction has a single operation. */
+    /**
+     * Which histories are read as transactions although each transaction has a single operation.
+     */
     public enum Single {
         NONE,
         /** Histories without {@code :f}, which only Elle reads. */

@@ -18,7 +18,10 @@ final class Unpacked {
     /** More bytes than the reader of characters takes for them, with its buffers. */
     private static final int READ_AHEAD = 32 * HEAD;
 
-    /** The first two bytes of gzip. These bytes count instead of the name, since a pipe has no ending. */
+    /**
+     * The first two bytes of gzip. These bytes count instead of the name, since a pipe has no
+     * ending.
+     */
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
 
     private Unpacked() {}

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a history whose events are maps in EDN or JSON: one after the other, all in one vector, or in Clojure code that defines them. It
- * skips the lines of a log between them, and reports misspelt fields.
+ * Reads a history whose events are maps in EDN or JSON: one after the other, all in one vector, or
+ * in Clojure code that defines them. It skips the lines of a log between them, and reports misspelt
+ * fields.
  */
 public final class EdnHistory {
     /** The beginning of code in Clojure, such as {@code (def h [...])}. */
@@ -92,7 +93,10 @@ public final class EdnHistory {
         }
     }
 
-    /** Reads the next event; false at the end of the file. After an error it continues with the next line. */
+    /**
+     * Reads the next event; false at the end of the file. After an error it continues with the next
+     * line.
+     */
     private boolean takeNext(Events events) throws IOException, MalformedException {
         Edn next = null;
         try {
@@ -154,7 +158,9 @@ public final class EdnHistory {
         events.addAll(form.items());
     }
 
-    /** The map with its misspelt fields as they were meant, so that each causes only one message. */
+    /**
+     * The map with its misspelt fields as they were meant, so that each causes only one message.
+     */
     private Edn.Fields corrected(Edn.Fields map) {
         Edn.Fields corrected = map;
         for (int i = 0; i < map.size(); i++) {

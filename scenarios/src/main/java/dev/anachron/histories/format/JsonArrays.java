@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides what the arrays in {@code history.jsonl} mean, from the other operations on the same object: {@code [1, 2]} is a set if items are
- * inserted, a list if they are appended, and otherwise the concurrent values (siblings) of a register.
+ * Decides what the arrays in {@code history.jsonl} mean, from the other operations on the same
+ * object: {@code [1, 2]} is a set if items are inserted, a list if they are appended, and otherwise
+ * the concurrent values (siblings) of a register.
  */
 final class JsonArrays {
     private enum Shape {
@@ -24,7 +25,10 @@ final class JsonArrays {
 
     private final Map<String, Shape> shapes = new HashMap<>();
 
-    /** The objects of which a read returned an array without a version. With a version, the array holds siblings. */
+    /**
+     * The objects of which a read returned an array without a version. With a version, the array
+     * holds siblings.
+     */
     private final Set<String> collections = new HashSet<>();
 
     /** The objects to which texts were appended. */
@@ -101,7 +105,10 @@ final class JsonArrays {
         return with(operation, operation.command(), value);
     }
 
-    /** An item of a list. A text becomes a word, since checkers would otherwise join appended texts into one. */
+    /**
+     * An item of a list. A text becomes a word, since checkers would otherwise join appended texts
+     * into one.
+     */
     private static Value element(Value item) {
         return item instanceof Value.Text ? new Value.Word(item.text()) : item;
     }

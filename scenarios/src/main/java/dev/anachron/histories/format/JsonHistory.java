@@ -43,8 +43,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads Anachron's {@code history.jsonl} into operations or transactions, and reports each wrong field with its line and column. The file
- * has one operation per line, in the order of their beginnings.
+ * Reads Anachron's {@code history.jsonl} into operations or transactions, and reports each wrong
+ * field with its line and column. The file has one operation per line, in the order of their
+ * beginnings.
  */
 public final class JsonHistory {
     /** The operations that Anachron writes. For increment and decrement there is a hint. */
@@ -79,7 +80,10 @@ public final class JsonHistory {
     /** Whether some change has its argument only in 'value'. */
     private boolean hasLateArguments;
 
-    /** The errors for changes of unknown outcome without an argument; reported only if others have late arguments. */
+    /**
+     * The errors for changes of unknown outcome without an argument; reported only if others have
+     * late arguments.
+     */
     private final List<MalformedException> neverNamed = new ArrayList<>();
 
     /** A line of the file. */
@@ -330,7 +334,10 @@ public final class JsonHistory {
         return version;
     }
 
-    /** The version in a text such as {@code 7@2}, or {@code 7} without epochs; null for any other text. */
+    /**
+     * The version in a text such as {@code 7@2}, or {@code 7} without epochs; null for any other
+     * text.
+     */
     public static @Nullable Version version(String text) {
         Matcher version = VERSION.matcher(text);
         if (!version.matches()) {

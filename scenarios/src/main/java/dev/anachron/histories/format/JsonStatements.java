@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 /** Reads the statements of a transaction in {@code history.jsonl}. */
 final class JsonStatements {
     /**
-     * A statement as scenarios write it. Groups: 1 verb, 2 key, 3 the key again in {@code x=x+1}, 4 number, 5 key of a read, 6 and 7 sign
-     * and limit of a condition. Statements that wait do not matter here.
+     * A statement as scenarios write it. Groups: 1 verb, 2 key, 3 the key again in {@code x=x+1}, 4
+     * number, 5 key of a read, 6 and 7 sign and limit of a condition. Statements that wait do not
+     * matter here.
      */
     private static final Pattern STATEMENT = Pattern.compile(
             "[\\[ ](?:(write|add|append) ([^= ]+)=(\\2(?=[+-]))?([+-]?\\d+)|read ([^ ,*\\]]++\\*?)"

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the times that a logger wrote before operations, and counts them from the first one. */
 final class LogClock {
-    /** An optional date and a time. The time needs a fraction or a time zone, since whole seconds would give most operations no latency. */
+    /**
+     * An optional date and a time. The time needs a fraction or a time zone, since whole seconds
+     * would give most operations no latency.
+     */
     private static final Pattern STAMP = Pattern.compile(
             "(?:(\\d{4}-\\d\\d-\\d\\d)[ T])?(\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d{1,9}|(?=[Z+-])))");
 
@@ -21,8 +24,9 @@ final class LogClock {
     private @Nullable LocalDateTime previous;
 
     /**
-     * The last time in a logger's text, since a build server puts its own before it; {@link Recorded#UNKNOWN} if there is none.
-     * The time is cut to whole microseconds, so that a step back in time never equals that constant.
+     * The last time in a logger's text, since a build server puts its own before it;
+     * {@link Recorded#UNKNOWN} if there is none. The time is cut to whole microseconds, so that a
+     * step back in time never equals that constant.
      */
     long nanos(String logger) {
         MatchResult stamp = STAMP.matcher(logger)
@@ -44,7 +48,10 @@ final class LogClock {
         }
     }
 
-    /** A time without a date is on the day that brings it nearest to the line before, so it may pass midnight. */
+    /**
+     * A time without a date is on the day that brings it nearest to the line before, so it may pass
+     * midnight.
+     */
     private LocalDateTime nearest(LocalTime time) {
         if (previous == null) {
             return LocalDate.EPOCH.atTime(time);

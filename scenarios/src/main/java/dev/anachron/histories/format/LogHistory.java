@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events that Jepsen printed ({@code jepsen.print/op->str}): process, type, function, value and perhaps an error, with tabs
- * between them. In {@code history.txt} each has a line. In a log or on a terminal a logger's words come first, and whatever else the log
- * says is passed over:
+ * Reads the events that Jepsen printed ({@code jepsen.print/op->str}): process, type, function,
+ * value and perhaps an error, with tabs between them. In {@code history.txt} each has a line. In a
+ * log or on a terminal a logger's words come first, and whatever else the log says is passed over:
  *
  * <pre>
  * INFO  jepsen.util - 0 :invoke :read nil
@@ -54,9 +54,15 @@ public final class LogHistory {
     private final LogClock clock = new LogClock();
     private final SkippedEvents skipped = new SkippedEvents();
 
-    /** The error for the first line that has an event as a map after other text; reported if no line is an operation. */
+    /**
+     * The error for the first line that has an event as a map after other text; reported if no line
+     * is an operation.
+     */
     private @Nullable MalformedException prefixProblem;
-    /** The text of the logger before the last operation, with 0 for every digit, to recognise a last line that was cut off. */
+    /**
+     * The text of the logger before the last operation, with 0 for every digit, to recognise a last
+     * line that was cut off.
+     */
     private String loggerShape = "";
     /** Whether the last operation had an error, whose text may continue on the next line. */
     private boolean errorMayContinue;

@@ -5,7 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises the text that a log or a terminal left in a history file: whole lines without an operation, and text before an event in its line. */
+/**
+ * Recognises the text that a log or a terminal left in a history file: whole lines without an
+ * operation, and text before an event in its line.
+ */
 final class Noise {
     /** The number of characters of a line that are examined. */
     static final int ENOUGH = 400;
@@ -40,7 +43,10 @@ final class Noise {
 
     private Noise() {}
 
-    /** Whether a line, of which the beginning is enough, is certainly a remark of a program or a command. */
+    /**
+     * Whether a line, of which the beginning is enough, is certainly a remark of a program or a
+     * command.
+     */
     static boolean is(String line) {
         return LINE.matcher(line).region(0, Math.min(line.length(), ENOUGH)).lookingAt()
                 && !OPERATION.matcher(line).find();
@@ -56,7 +62,10 @@ final class Noise {
         return event.find() ? line.codePointCount(0, event.end()) : 0;
     }
 
-    /** The problem of a line whose event follows text that is not from a logger; null if it has no such event. */
+    /**
+     * The problem of a line whose event follows text that is not from a logger; null if it has no
+     * such event.
+     */
     static @Nullable MalformedException prefix(String line, int number) {
         Matcher prefix = PREFIX.matcher(line).region(0, Math.min(line.length(), ENOUGH));
         return prefix.lookingAt()

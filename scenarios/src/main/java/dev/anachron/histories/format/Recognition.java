@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognises the format of a history by its beginning. For a file that is no history, such as a trace or Jepsen's results, the error says
- * what to check instead.
+ * Recognises the format of a history by its beginning. For a file that is no history, such as a
+ * trace or Jepsen's results, the error says what to check instead.
  *
  * @param format the format
  * @param layout the layout of its events
@@ -59,7 +59,10 @@ public record Recognition(Format format, Layout layout) {
                     + "(?::type\\s+:(?:invoke|ok|fail|info)\\b|\"(?:type|process|outcome)\"\\s*:)",
             Pattern.CASE_INSENSITIVE);
 
-    /** The map of a test's options in a log: after Jepsen's announcement of the test, or at the beginning and before a line of the log. */
+    /**
+     * The map of a test's options in a log: after Jepsen's announcement of the test, or at the
+     * beginning and before a line of the log.
+     */
     private static final Pattern TEST_MAP = Pattern.compile(
             "(?:\\b(?:Running test|Test options):\\s*(?=\\{)|^(?=\\{(?s:.*)\\bjepsen\\.(?:util|print)\\b))"
                     + "\\{\\s*:(?!(?:process|type|f|value|index|time|history)\\s)"
@@ -187,7 +190,10 @@ public record Recognition(Format format, Layout layout) {
         return text;
     }
 
-    /** Whether the text is a log that begins with its test, whose generator may have maps that look like events. */
+    /**
+     * Whether the text is a log that begins with its test, whose generator may have maps that look
+     * like events.
+     */
     private static boolean isLogOfTest(String text) {
         Matcher test = TEST_MAP.matcher(text);
         return test.find()

@@ -4,7 +4,9 @@ import dev.anachron.histories.event.Findings;
 
 import java.util.regex.Pattern;
 
-/** Counts the skipped lines of a log that look like events, since the verdict may depend on them. */
+/**
+ * Counts the skipped lines of a log that look like events, since the verdict may depend on them.
+ */
 final class SkippedEvents {
     private static final String EVENT = "\\d{1,6}+\\h++:?(?:invoke|ok|fail|info)\\h++:?\\p{Alpha}";
 

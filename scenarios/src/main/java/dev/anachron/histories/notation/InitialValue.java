@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the initial value of the objects in a history in classroom notation: from {@code --initial}, or 0 if a 0 is read that was never written. */
+/**
+ * Finds the initial value of the objects in a history in classroom notation: from
+ * {@code --initial}, or 0 if a 0 is read that was never written.
+ */
 public final class InitialValue {
     private static final Value ZERO = Value.of(0);
 
@@ -33,7 +36,10 @@ public final class InitialValue {
                 + " but never written to it. For another start, give --initial, such as --initial NIL.";
     }
 
-    /** The first object from which 0 is read although 0 is never written to it; empty unless all objects are registers and none is read as nil. */
+    /**
+     * The first object from which 0 is read although 0 is never written to it; empty unless all
+     * objects are registers and none is read as nil.
+     */
     public static Optional<String> foundAtZero(List<Operation> operations) {
         Set<String> found = new LinkedHashSet<>();
         Set<String> written = new HashSet<>();

@@ -2,7 +2,10 @@ package dev.anachron.histories.notation;
 
 import java.util.List;
 
-/** Replaces the signs that Word and PDF put in place of plain ones, one for one, so that columns stay. */
+/**
+ * Replaces the signs that Word and PDF put in place of plain ones, one for one, so that columns
+ * stay.
+ */
 final class PlainSigns {
     /** The first sign of each text stands for the others. */
     private static final List<String> ALIKE = List.of(

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether a token in classroom notation is an operation or an English word, from the other tokens of the history. {@code Wab} may
- * write b to a, but {@code Wait} does not write "t" to a; so a token that begins like a word counts only if another operation has the same
- * object. It also recognises histories on one unnamed text, where {@code Ax} appends x and {@code Rxy} reads xy.
+ * Decides whether a token in classroom notation is an operation or an English word, from the other
+ * tokens of the history. {@code Wab} may write b to a, but {@code Wait} does not write "t" to a; so
+ * a token that begins like a word counts only if another operation has the same object. It also
+ * recognises histories on one unnamed text, where {@code Ax} appends x and {@code Rxy} reads xy.
  */
 final class Spellings {
     private static final Pattern TEXT_OPERATION = Pattern.compile("[AR][\\p{L}\\d?]*");
@@ -41,7 +42,10 @@ final class Spellings {
     /** Whether every call has the form of an append or a read of the text without a name. */
     private final boolean onlyText;
 
-    /** @param lanes whether the calls are those of lanes, since only these may append to a text without a name */
+    /**
+     * @param lanes whether the calls are those of lanes, since only these may append to a text
+     *     without a name
+     */
     Spellings(List<String> calls, boolean lanes) {
         for (String call : calls) {
             CallParts parts = CallParts.of(call);
@@ -81,12 +85,18 @@ final class Spellings {
         return appendsWords || !REST_OF_A_WORD.matcher(text).matches() || isPlainText("A" + text);
     }
 
-    /** Whether a call counts as an operation on the text without another one to confirm it, which a lost append or a wrong read would lack. */
+    /**
+     * Whether a call counts as an operation on the text without another one to confirm it, which a
+     * lost append or a wrong read would lack.
+     */
     private boolean isPlainText(String call) {
         return onlyText && !TECHNICAL_WORD.matcher(call).lookingAt();
     }
 
-    /** Whether a call appends to the text without a name, or reads it. {@code Abort} and {@code Read} do neither. */
+    /**
+     * Whether a call appends to the text without a name, or reads it. {@code Abort} and
+     * {@code Read} do neither.
+     */
     boolean isOfText(String call) {
         if (!TEXT_OPERATION.matcher(call).matches() || !oneText()) {
             return false;
@@ -118,7 +128,10 @@ final class Spellings {
                         || parts.outer().equals(other.inner()));
     }
 
-    /** Whether the history spells this operation with one letter elsewhere, or has several objects and so must name them. */
+    /**
+     * Whether the history spells this operation with one letter elsewhere, or has several objects
+     * and so must name them.
+     */
     private boolean namesObjects(String operation) {
         List<CallParts> certain = uses.stream()
                 .filter(use -> !use.doubtful && use.parts.compact())

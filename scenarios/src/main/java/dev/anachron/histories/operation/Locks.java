@@ -16,12 +16,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the acquisitions and releases of a recorded history into commands, after finding out what their values mean. Some tests name
- * the owner, as the model of an owner-aware mutex needs. Some return a fencing token, which must grow. Others return the tag of the message
- * that delivered the lock, which restarts with every connection.
+ * Translates the acquisitions and releases of a recorded history into commands, after finding out
+ * what their values mean. Some tests name the owner, as the model of an owner-aware mutex needs.
+ * Some return a fencing token, which must grow. Others return the tag of the message that delivered
+ * the lock, which restarts with every connection.
  *
- * @param leased whether clients return tokens, so that a lease may end earlier, or the history says so; then
- *     only tokens matter
+ * @param leased whether clients return tokens, so that a lease may end earlier, or the history says
+ *     so; then only tokens matter
  * @param owned whether operations name the owner, who alone may release the lock
  */
 record Locks(boolean leased, boolean owned) {

@@ -10,7 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds how a history names its objects and wraps its values, and unwraps them: {@code [x 5]} may be the value 5 of object x.
+ * Finds how a history names its objects and wraps its values, and unwraps them: {@code [x 5]} may
+ * be the value 5 of object x.
  *
  * @param keyed whether operations name their objects under {@code :key}
  * @param tupled whether values are Jepsen's independent tuples, {@code [key value]}
@@ -40,7 +41,10 @@ record ObjectNaming(boolean keyed, boolean tupled, boolean quoted, boolean versi
                 tupled && versioned(operations));
     }
 
-    /** Whether every operation has an argument {@code [nil …]}, and some have an answer {@code [1 …]}. */
+    /**
+     * Whether every operation has an argument {@code [nil …]}, and some have an answer
+     * {@code [1 …]}.
+     */
     private static boolean versioned(List<Recorded> operations) {
         return operations.stream()
                         .allMatch(recorded -> version(recorded.argument) instanceof Edn.Nil)

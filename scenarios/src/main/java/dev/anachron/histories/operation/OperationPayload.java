@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The object, argument and result of a recorded operation, taken out of their wrapping, such as {@code [key value]}. Reading them also
- * checks that the operation's end names the same object and argument as its beginning.
+ * The object, argument and result of a recorded operation, taken out of their wrapping, such as
+ * {@code [key value]}. Reading them also checks that the operation's end names the same object and
+ * argument as its beginning.
  *
  * @param key the object; a history of one object may have nil
  * @param result null if it did not succeed
@@ -119,7 +120,10 @@ record OperationPayload(
         return new OperationPayload(function, key, argument, result);
     }
 
-    /** Whether an answer is {@code false}: the operation had no effect, or its effect was already there. */
+    /**
+     * Whether an answer is {@code false}: the operation had no effect, or its effect was already
+     * there.
+     */
     static boolean denied(@Nullable Edn result) {
         return result instanceof Edn.Word word && word.word().equals("false");
     }

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates recorded operations into {@link Command}s with their results, and infers the type of their objects, such as set or counter, if
- * the user named none.
+ * Translates recorded operations into {@link Command}s with their results, and infers the type of
+ * their objects, such as set or counter, if the user named none.
  *
  * <p>Operations without a command of their own become equivalent ones. An id becomes an
  * object that only one client may create. A lock without a lease becomes a register that is set if
@@ -150,7 +150,10 @@ public final class Translation {
                 && someReadReturns(Edn.Members.class);
     }
 
-    /** Whether {@code :add} inserts items. Only the reads of the objects that are added to can show it. */
+    /**
+     * Whether {@code :add} inserts items. Only the reads of the objects that are added to can show
+     * it.
+     */
     private boolean areSets() {
         Set<String> addedTo = new HashSet<>();
         for (Recorded operation : recorded) {
@@ -164,7 +167,9 @@ public final class Translation {
         return successfulReads().anyMatch(read -> addedTo.contains(object(read)) && isSet(read));
     }
 
-    /** The name of an operation's object; empty if it is malformed, which its translation reports. */
+    /**
+     * The name of an operation's object; empty if it is malformed, which its translation reports.
+     */
     private String object(Recorded operation) {
         try {
             return OperationPayload.of(operation, naming).key();
@@ -182,7 +187,9 @@ public final class Translation {
                 || (value instanceof Edn.Word word && word.word().matches("-?\\d.*"));
     }
 
-    /** A vector with a version comes from a run, which writes the siblings of a counter like this. */
+    /**
+     * A vector with a version comes from a run, which writes the siblings of a counter like this.
+     */
     private boolean isSet(Recorded read) {
         Edn result = naming.unwrapped(read.result);
         return result instanceof Edn.Members || (result instanceof Edn.Vec && read.version == null);
@@ -256,7 +263,9 @@ public final class Translation {
     private String transactionError(int number) {
         String expected =
                 "a transaction of " + number + " operations; expected a single operation here";
-        return recorded.stream().filter(recorded -> recorded.function != Function.TRANSACTION).findFirst()
+        return recorded.stream()
+                .filter(recorded -> recorded.function != Function.TRANSACTION)
+                .findFirst()
                 .map(recorded -> expected + ", since line " + recorded.place.line() + " has a :"
                         + recorded.function.text() + " without a transaction")
                 .orElse(expected + ". Without --model the whole history is judged as transactions");
@@ -277,7 +286,9 @@ public final class Translation {
         return moved;
     }
 
-    /** Adds one removal for each item that was removed together, and a last one that finds nothing. */
+    /**
+     * Adds one removal for each item that was removed together, and a last one that finds nothing.
+     */
     private void addDrain(Recorded operation, OperationPayload payload) throws MalformedException {
         if (type != ObjectType.UNORDERED_QUEUE) {
             throw operation.place.wrong(
@@ -410,7 +421,10 @@ public final class Translation {
         };
     }
 
-    /** An addition to a counter, whose sum must stay a 64-bit number, whichever additions took effect. */
+    /**
+     * An addition to a counter, whose sum must stay a 64-bit number, whichever additions took
+     * effect.
+     */
     private Command addition(String key, long number, Recorded operation)
             throws MalformedException {
         long size = number == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(number);

@@ -14,8 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the events of a transaction into its reads and writes, and adds these to a {@link TransactionsBuilder}. Each {@link Workload}
- * records them in its own way: as {@code [[:r x 1]]}, as a map of balances, or as a list of rows.
+ * Turns the events of a transaction into its reads and writes, and adds these to a
+ * {@link TransactionsBuilder}. Each {@link Workload} records them in its own way: as
+ * {@code [[:r x 1]]}, as a map of balances, or as a list of rows.
  */
 final class Actions {
     private final TransactionsBuilder builder;
@@ -33,12 +34,18 @@ final class Actions {
         this.micro = new MicroOperations(builder, initial, asked);
     }
 
-    /** The more specific workload: a history of registers in which something was appended is one of lists. */
+    /**
+     * The more specific workload: a history of registers in which something was appended is one of
+     * lists.
+     */
     Workload specific(Workload workload) {
         return workload == Workload.REGISTERS && micro.lists() ? Workload.LIST_APPEND : workload;
     }
 
-    /** Whether some transaction has several operations, or Anachron recorded the history as transactions. */
+    /**
+     * Whether some transaction has several operations, or Anachron recorded the history as
+     * transactions.
+     */
     boolean several() {
         return several || ids.used();
     }

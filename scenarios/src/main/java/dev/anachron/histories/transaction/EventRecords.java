@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the times, node and line of each transaction for reports. There may be millions, so an event is kept only as its number in {@link Moments}. */
+/**
+ * Collects the times, node and line of each transaction for reports. There may be millions, so an
+ * event is kept only as its number in {@link Moments}.
+ */
 final class EventRecords implements TransactionRecords {
     private static final int NONE = -1;
 

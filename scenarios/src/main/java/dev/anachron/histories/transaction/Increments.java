@@ -15,8 +15,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies the missing writes in a history of registers to which clients only add one. A client may not know which value its increment
- * made: it got no answer, or did not read the register. If 3 is read and no answer made 3, such an increment is taken to have written it.
+ * Supplies the missing writes in a history of registers to which clients only add one. A client may
+ * not know which value its increment made: it got no answer, or did not read the register. If 3 is
+ * read and no answer made 3, such an increment is taken to have written it.
  */
 final class Increments {
     private final MicroOperations micro;
@@ -82,8 +83,9 @@ final class Increments {
     }
 
     /**
-     * Adds a write for each value that was read but not made by an answered increment, as far as there are increments with an unknown
-     * result. Any further value stays unwritten, which checkers report.
+     * Adds a write for each value that was read but not made by an answered increment, as far as
+     * there are increments with an unknown result. Any further value stays unwritten, which
+     * checkers report.
      */
     void addUnknown(TransactionsBuilder builder) {
         if (initial == null) {

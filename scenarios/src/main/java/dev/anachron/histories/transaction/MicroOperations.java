@@ -10,7 +10,10 @@ import dev.anachron.text.MalformedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a transaction's operations, such as {@code [[:r x nil] [:append y 1]]}, into a builder, and checks that its end repeats its beginning. */
+/**
+ * Reads a transaction's operations, such as {@code [[:r x nil] [:append y 1]]}, into a builder, and
+ * checks that its end repeats its beginning.
+ */
 final class MicroOperations {
     static final String EXPECTED = "[:r key value], [:w key value] or [:append key element]";
 
@@ -46,7 +49,9 @@ final class MicroOperations {
         return hasLists;
     }
 
-    /** Notes which keys a transaction writes, when it begins. Others may read them before it ends. */
+    /**
+     * Notes which keys a transaction writes, when it begins. Others may read them before it ends.
+     */
     void begins(@Nullable Edn value) throws MalformedException {
         if (!TransactionSyntax.matches(value) || !(value instanceof Edn.Vec all)) {
             return; // named when it ends

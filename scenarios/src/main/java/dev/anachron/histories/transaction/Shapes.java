@@ -4,7 +4,10 @@ import dev.anachron.check.IntList;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.text.MalformedException;
 
-/** Tells which keys hold lists and which hold registers, by the first transaction that writes them, and refuses a key that is used as both. */
+/**
+ * Tells which keys hold lists and which hold registers, by the first transaction that writes them,
+ * and refuses a key that is used as both.
+ */
 final class Shapes {
     /** By key, the line that first writes its whole value; 0 for none. */
     private final IntList written = new IntList();

@@ -28,8 +28,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pairs the events of a history into transactions. Only events of unfinished transactions are kept, so a long history fits into memory. The
- * first events are held back until one shows the {@link Workload}, or shows that the history has no transactions.
+ * Pairs the events of a history into transactions. Only events of unfinished transactions are kept,
+ * so a long history fits into memory. The first events are held back until one shows the
+ * {@link Workload}, or shows that the history has no transactions.
  */
 public final class TransactionEvents implements Events {
     /** If this many events show no workload, the history has no transactions. */

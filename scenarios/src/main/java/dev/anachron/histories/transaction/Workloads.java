@@ -8,7 +8,10 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises from single events whether a history has transactions, and of which {@link Workload}: a {@code :transfer} shows a bank, for example. */
+/**
+ * Recognises from single events whether a history has transactions, and of which {@link Workload}:
+ * a {@code :transfer} shows a bank, for example.
+ */
 final class Workloads {
     private boolean sawMapRead;
     private boolean sawIncrement;

@@ -16,9 +16,10 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the fields that Anachron adds to the events of Elle's format, and adds the reads and writes that they describe to the builder.
- * {@code :write-ids} names the write behind each value, so that two writes of 5 differ; a write is known by its id and its value together.
- * The others are {@code :by-condition}, {@code :implied-reads} and {@code :ids-in-order}.
+ * Reads the fields that Anachron adds to the events of Elle's format, and adds the reads and writes
+ * that they describe to the builder. {@code :write-ids} names the write behind each value, so that
+ * two writes of 5 differ; a write is known by its id and its value together. The others are
+ * {@code :by-condition}, {@code :implied-reads} and {@code :ids-in-order}.
  */
 final class WriteIdKeys {
     private static final String IDS = ":write-ids";
@@ -93,7 +94,10 @@ final class WriteIdKeys {
             this.byCondition = byCondition;
         }
 
-        /** Adds the operation with this index in its transaction. A read with id 0 found the initial value. */
+        /**
+         * Adds the operation with this index in its transaction. A read with id 0 found the initial
+         * value.
+         */
         void add(int index, Kind kind, int key, Edn value) throws MalformedException {
             Edn id = ids.get(index);
             Kind accessKind = !kind.writes() && byCondition.contains((long) index)
@@ -127,7 +131,10 @@ final class WriteIdKeys {
         return builder.values().ofWrite(Values.number(id), value.canonical());
     }
 
-    /** The number of a value that was read as initial. An object has only one; a second one becomes a value that nothing wrote. */
+    /**
+     * The number of a value that was read as initial. An object has only one; a second one becomes
+     * a value that nothing wrote.
+     */
     private int initialValue(int key, String value) {
         if (!initialByKey.computeIfAbsent(key, _ -> value).equals(value)) {
             return builder.values().of(value);

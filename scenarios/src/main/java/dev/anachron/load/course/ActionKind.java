@@ -5,7 +5,10 @@ import dev.anachron.spi.Spelling;
 
 import java.util.stream.Stream;
 
-/** The kinds of actions, such as a crash or a write, that a reader can add to a run on its page. Ending a fault is of the same kind as beginning it. */
+/**
+ * The kinds of actions, such as a crash or a write, that a reader can add to a run on its page.
+ * Ending a fault is of the same kind as beginning it.
+ */
 public enum ActionKind {
     CRASH,
     RESTART,

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A setting that an exercise allows readers to change. The static methods list them from the protocol's settings and the clients' options
- * for reads.
+ * A setting that an exercise allows readers to change. The static methods list them from the
+ * protocol's settings and the clients' options for reads.
  *
  * @param path as in {@code --set}
  * @param values the possible values in words: {@code none, async, blocking}, {@code a whole number}

@@ -1,6 +1,5 @@
 package dev.anachron.load.course;
 
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,14 +10,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A "Break it" exercise: readers reach a goal with a few actions, and then find settings that withstand them.
+ * A "Break it" exercise: readers reach a goal with a few actions, and then find settings that
+ * withstand them.
  *
  * @param scenario the name of the scenario with which it begins
  * @param start changes of that scenario, each as {@code path=value}
  * @param fromNanos the moment at which readers take over
  * @param goal the expectations that the actions must meet, as YAML on one line
  * @param settings by path, the values among which readers choose afterwards
- * @param words what the page shows for the reached {@code goal}, and for paths, values and types of messages
+ * @param words what the page shows for the reached {@code goal}, and for paths, values and types of
+ *     messages
  * @param solution actions that reach the goal, each as {@code path=value}
  * @param beaten the indexes of those {@link #combinations} against which some attack wins
  */
@@ -48,7 +49,9 @@ public record Challenge(
         List<List<String>> all = new ArrayList<>(List.of(List.of()));
         settings.forEach((path, values) -> {
             for (List<String> before : List.copyOf(all)) {
-                values.forEach(value -> all.add(Stream.concat(before.stream(), Stream.of(path + "=" + value)).toList()));
+                values.forEach(value ->
+                        all.add(Stream.concat(before.stream(), Stream.of(path + "=" + value))
+                                .toList()));
             }
         });
         return all.stream().skip(1).sorted(Comparator.comparingInt(List::size)).toList();

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Reads one "Break it" exercise of a syllabus ({@code break-it:}), and writes the parts that its page needs back as YAML. */
+/**
+ * Reads one "Break it" exercise of a syllabus ({@code break-it:}), and writes the parts that its
+ * page needs back as YAML.
+ */
 public final class ChallengeReader {
     static final String WHAT = "a 'Break it' exercise";
     static final List<String> KEYS = List.of(
@@ -35,7 +38,9 @@ public final class ChallengeReader {
             "words",
             "solution");
 
-    /** The page runs each combination of settings, to see whether one withstands a reader's actions. */
+    /**
+     * The page runs each combination of settings, to see whether one withstands a reader's actions.
+     */
     private static final int COMBINATIONS_AT_MOST = 64;
 
     private static final int ACTIONS_AT_MOST = 100;

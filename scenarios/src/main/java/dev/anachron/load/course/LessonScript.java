@@ -21,7 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A lesson that plays a small scenario step by step, each step with a text or a question, and the reader of its YAML file. */
+/**
+ * A lesson that plays a small scenario step by step, each step with a text or a question, and the
+ * reader of its YAML file.
+ */
 public record LessonScript(
         String title, Scenario scenario, List<LessonStep> steps, List<String> notices) {
     private static final String WHAT = "a lesson's steps";
@@ -46,7 +49,8 @@ public record LessonScript(
             "roles", "terms", "logs", "timers", "versions", "quorums", "latencies", "operations");
 
     /**
-     * A step is one card, and the part of a run that plays with it. With a question, it plays after the choice.
+     * A step is one card, and the part of a run that plays with it. With a question, it plays after
+     * the choice.
      *
      * @param messages the labels of those messages between nodes that are drawn, by their names
      * @param draws what nodes show beside their values
@@ -54,7 +58,8 @@ public record LessonScript(
      * @param pointsNanos when each operation takes effect, in the order of their beginnings
      * @param ladder lines that take the place of the cluster, the highest first
      * @param timeSpent whether "Where the time went" takes the place of the cluster
-     * @param experiment the scenario whose sweep's curve takes the place of the cluster; empty for none
+     * @param experiment the scenario whose sweep's curve takes the place of the cluster; empty for
+     *     none
      * @param curves the names in the legend to keep; empty for all
      */
     public record LessonStep(

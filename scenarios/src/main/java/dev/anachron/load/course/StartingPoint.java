@@ -13,7 +13,10 @@ import dev.anachron.load.yaml.Trees;
 
 import java.util.List;
 
-/** Makes the YAML with which an exercise begins: one variant of a scenario, without the author's expectations and explanations. */
+/**
+ * Makes the YAML with which an exercise begins: one variant of a scenario, without the author's
+ * expectations and explanations.
+ */
 public final class StartingPoint {
     private static final List<String> AUTHOR_KEYS = List.of("base", "expect", "published", "tags");
 
@@ -35,8 +38,8 @@ public final class StartingPoint {
     }
 
     /**
-     * The first selected variant for a reader who takes it over. The scenario gives the same run, but every fault is a line of its
-     * own, and no text remains that an action could make false.
+     * The first selected variant for a reader who takes it over. The scenario gives the same run,
+     * but every fault is a line of its own, and no text remains that an action could make false.
      *
      * @throws InvalidScenarioException when the scenario cannot be loaded
      */

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param title the name of the course
  * @param lessons in teaching order
  * @param challenges the "Break it" exercises
- * @param levels by name of a scenario, how much it asks of its readers; the others are {@link Level#SECOND}
+ * @param levels by name of a scenario, how much it asks of its readers; the others are
+ *     {@link Level#SECOND}
  * @param choices kinds of data
  */
 public record Syllabus(
@@ -42,12 +43,14 @@ public record Syllabus(
      * A lesson about one scenario.
      *
      * @param scenario the name of the lesson's scenario
-     * @param part the part of the course that begins with this lesson; empty if it belongs to the one before
+     * @param part the part of the course that begins with this lesson; empty if it belongs to the
+     *     one before
      * @param teaches what readers know afterwards
      * @param start the variant in which the exercises begin; empty for the scenario as written
      * @param exercises for readers who have seen it
      * @param questions for an exam or an interview
-     * @param steps the lesson's {@link LessonScript}; null if the lesson is the scenario's own questions
+     * @param steps the lesson's {@link LessonScript}; null if the lesson is the scenario's own
+     *     questions
      */
     public record Lesson(
             String scenario,

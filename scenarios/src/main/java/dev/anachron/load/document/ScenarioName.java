@@ -13,7 +13,10 @@ public final class ScenarioName {
     /** Leaves room for a hash, and for the endings that searches add. */
     private static final int MAX_LENGTH = 60;
 
-    /** Letters and their spellings in ASCII; a table, since the engine for browsers must give the same name. */
+    /**
+     * Letters and their spellings in ASCII; a table, since the engine for browsers must give the
+     * same name.
+     */
     private static final List<String> SPELLINGS =
             List.of(("äæ:ae öœø:oe ü:ue ß:ss þ:th \u0308:e àáâãåāăą:a çćč:c ďđð:d èéêëēėęě:e ğ:g"
                             + " ìíîïīı:i łľ:l ñńň:n òóôõōő:o ř:r śşšș:s ţťț:t ùúûūůű:u ýÿ:y źżž:z")

@@ -33,7 +33,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Declares all top-level keys of a scenario, and reads its head: the name, question, tags and seed, and the list of variants with their changes. */
+/**
+ * Declares all top-level keys of a scenario, and reads its head: the name, question, tags and seed,
+ * and the list of variants with their changes.
+ */
 public final class ScenarioReader {
     /** The key for the story of the scenario as written, beside those of its variants. */
     public static final String BASE_STORY = "base-story";
@@ -343,8 +346,8 @@ public final class ScenarioReader {
     }
 
     /**
-     * Reports a {@code --set} for keys that name or select variants. The option may only add a variant, or
-     * change what one says.
+     * Reports a {@code --set} for keys that name or select variants. The option may only add a
+     * variant, or change what one says.
      */
     public static boolean settable(Entry change, Problems problems) {
         List<String> path = Changes.split(change.key());

@@ -28,7 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The JSON Schema of scenarios, made from the keys of the readers and the settings in the catalogues. */
+/**
+ * The JSON Schema of scenarios, made from the keys of the readers and the settings in the
+ * catalogues.
+ */
 public final class ScenarioSchema {
     private static final String PROTOCOL = "protocol";
 
@@ -166,7 +169,10 @@ public final class ScenarioSchema {
         return schema;
     }
 
-    /** A variant replaces whole sections, or values by their paths. Of a path, the first two keys are checked. */
+    /**
+     * A variant replaces whole sections, or values by their paths. Of a path, the first two keys
+     * are checked.
+     */
     private static JsonObject variant() {
         JsonObject schema = new JsonObject();
         JsonObject whole = schema.putObject("properties");

@@ -51,7 +51,10 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the set-up of a variant by calling the reader of each section, such as cluster or faults, and then its expectations and published numbers. */
+/**
+ * Reads the set-up of a variant by calling the reader of each section, such as cluster or faults,
+ * and then its expectations and published numbers.
+ */
 public final class SetupReader {
     private final Catalogues catalogues;
     private final Problems problems;
@@ -176,7 +179,10 @@ public final class SetupReader {
                 || Checkers.STEP_RULES.contains(checker);
     }
 
-    /** Reads the clients and the script again, since each version must serve them as the cluster does. */
+    /**
+     * Reads the clients and the script again, since each version must serve them as the cluster
+     * does.
+     */
     private void checkOperations(
             String version, Cluster cluster, Fields top, Parties parties, Moments moments) {
         Problems found = new Problems();

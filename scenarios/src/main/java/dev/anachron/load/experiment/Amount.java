@@ -8,7 +8,10 @@ import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The value of a setting as a number: a time in ms, a rate per second, a size in bytes, a percentage or a plain number. */
+/**
+ * The value of a setting as a number: a time in ms, a rate per second, a size in bytes, a
+ * percentage or a plain number.
+ */
 public record Amount(BigDecimal number, String unit) {
     private static final Pattern FORM =
             Pattern.compile("(-?\\d{1,18}(?:\\.\\d{1,18})?)\\s*([a-zA-Zµ%/]*)");

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares and reads a scenario's {@code sweep:}: the seeds, the settings to vary with their values, further measures to show
- * ({@code also}), and labels.
+ * Declares and reads a scenario's {@code sweep:}: the seeds, the settings to vary with their
+ * values, further measures to show ({@code also}), and labels.
  *
  * @param place null if the scenario has no such section
  * @param about the scenario's subject; empty for none
@@ -153,7 +153,9 @@ public record SweepSection(
             if (list.items().isEmpty()) {
                 problems.add(tree.place(), "the list is empty; expected values such as [3, 5, 7]");
             }
-            return list.items().stream().map(item -> new Fields.Word(item.place(), TreeWriter.flow(item))).toList();
+            return list.items().stream()
+                    .map(item -> new Fields.Word(item.place(), TreeWriter.flow(item)))
+                    .toList();
         }
         try {
             List<String> values;
@@ -163,7 +165,9 @@ public record SweepSection(
                 ValueRange range = ValueRange.read(Tree.textOf(tree));
                 values = range.points(range.usualPoints(), false);
             }
-            return values.stream().map(value -> new Fields.Word(tree.place(), value)).toList();
+            return values.stream()
+                    .map(value -> new Fields.Word(tree.place(), value))
+                    .toList();
         } catch (Malformed e) {
             problems.add(tree.place(), e.text());
             return List.of();

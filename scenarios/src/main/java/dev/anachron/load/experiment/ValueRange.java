@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 
-/** A range of a sweep, such as {@code 10ms..100ms}. It lists the values to run, both ends included: a number of points, or in fixed steps. */
+/**
+ * A range of a sweep, such as {@code 10ms..100ms}. It lists the values to run, both ends included:
+ * a number of points, or in fixed steps.
+ */
 public record ValueRange(Amount from, Amount to) {
     public static final int MOST = 1000;
     private static final int USUAL_POINTS = 5;

@@ -29,7 +29,10 @@ public final class DerivedKnobs {
     private static final String STRONG_READS = "raft/reads";
     private static final long MILLI = 1_000_000;
 
-    /** The labels of the settings that decide on the result of reads, by protocol, since one name can mean several things. */
+    /**
+     * The labels of the settings that decide on the result of reads, by protocol, since one name
+     * can mean several things.
+     */
     private static final Map<String, String> READ_SETTING_LABELS = Map.of(
             STRONG_READS,
             "How strong reads are answered",

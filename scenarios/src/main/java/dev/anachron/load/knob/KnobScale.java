@@ -13,7 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Chooses the values of a slider on a page: round ones in a range such as {@code 250ms..8s}, and few enough that a reader can try each of them. */
+/**
+ * Chooses the values of a slider on a page: round ones in a range such as {@code 250ms..8s}, and
+ * few enough that a reader can try each of them.
+ */
 record KnobScale(Quantity low, Quantity high) {
     private static final int STEPS_AT_MOST = 32;
     /** Ranges whose ends differ by at least this factor have steps with equal ratios. */

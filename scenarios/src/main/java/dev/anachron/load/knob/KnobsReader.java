@@ -24,7 +24,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code knobs:}, the settings that readers can change on a page, and checks that the scenario can be loaded with their values.
+ * Reads {@code knobs:}, the settings that readers can change on a page, and checks that the
+ * scenario can be loaded with their values.
  *
  * @param root the whole scenario
  * @param trial returns the problems of a scenario
@@ -222,7 +223,10 @@ public record KnobsReader(Mapping root, Function<Mapping, Problems> trial, Probl
         return found;
     }
 
-    /** Drops a knob with a notice and no error, so that a user who edits the set-up need not mend the knobs, too. */
+    /**
+     * Drops a knob with a notice and no error, so that a user who edits the set-up need not mend
+     * the knobs, too.
+     */
     private void leaveOut(SourcePosition place, String reason) {
         problems.notice(place, "this knob is left out: " + reason);
     }

@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes the YAML of a scenario that does what {@code maelstrom test} does with the same options. Files that comments name are in its src/maelstrom. */
+/**
+ * Writes the YAML of a scenario that does what {@code maelstrom test} does with the same options.
+ * Files that comments name are in its src/maelstrom.
+ */
 public final class MaelstromScenario {
     /** The pause before the final reads (core.clj). */
     private static final long WAIT_NANOS = 10 * SimTime.SECOND;
@@ -25,7 +28,10 @@ public final class MaelstromScenario {
     /** How long a client waits for an answer (client.clj). */
     private static final long TIMEOUT_NANOS = 5 * SimTime.SECOND;
 
-    /** Jepsen's targets of a partition, without {@code minority-third}, which is the first for up to six nodes. */
+    /**
+     * Jepsen's targets of a partition, without {@code minority-third}, which is the first for up to
+     * six nodes.
+     */
     private static final List<String> PARTITIONS =
             List.of("one", "random-halves", "majorities-ring");
 
@@ -54,7 +60,10 @@ public final class MaelstromScenario {
                                 + timeoutNanos()),
                 "cluster:",
                 "  protocol: program",
-                "  nodes: " + test.nodes().stream().map(node -> "'" + node.replace("'", "''") + "'").toList(),
+                "  nodes: "
+                        + test.nodes().stream()
+                                .map(node -> "'" + node.replace("'", "''") + "'")
+                                .toList(),
                 "  settings: { " + settings() + " }",
                 "network: { latency: " + latency() + ", clients: 50us, fifo: " + isConstant()
                         + " }",
@@ -108,7 +117,10 @@ public final class MaelstromScenario {
         return all;
     }
 
-    /** The settings of the protocol. Maelstrom's services, such as lin-kv, answer after two latencies. */
+    /**
+     * The settings of the protocol. Maelstrom's services, such as lin-kv, answer after two
+     * latencies.
+     */
     private String settings() {
         return "workload: " + test.workload().text
                 + (test.workload() == MaelstromWorkload.BROADCAST
@@ -123,7 +135,10 @@ public final class MaelstromScenario {
         return test.distribution().equals("constant") || test.latencyMillis() == 0;
     }
 
-    /** The latency in YAML. Zero becomes a short one, so that operations overlap, as they do on a real machine. */
+    /**
+     * The latency in YAML. Zero becomes a short one, so that operations overlap, as they do on a
+     * real machine.
+     */
     private String latency() {
         long millis = test.latencyMillis();
         if (millis == 0) {
@@ -179,7 +194,10 @@ public final class MaelstromScenario {
         };
     }
 
-    /** Partitions begin and end in turn, each after up to twice the interval, as with Jepsen's {@code stagger}. */
+    /**
+     * Partitions begin and end in turn, each after up to twice the interval, as with Jepsen's
+     * {@code stagger}.
+     */
     private List<String> partitions() {
         List<String> faults = new ArrayList<>();
         long intervalMillis = test.partitionsEveryNanos() / SimTime.MILLI;

@@ -21,7 +21,10 @@ import tools.jackson.dataformat.csv.CsvFactory;
 import tools.jackson.dataformat.csv.CsvReadFeature;
 import tools.jackson.dataformat.csv.CsvSchema;
 
-/** Splits a CSV file into rows and cells. It guesses the separator (tab, semicolon, comma or spaces), repairs quotation marks, and lets Jackson parse. */
+/**
+ * Splits a CSV file into rows and cells. It guesses the separator (tab, semicolon, comma or
+ * spaces), repairs quotation marks, and lets Jackson parse.
+ */
 final class CsvRows {
     private static final CsvFactory FACTORY =
             CsvFactory.builder().enable(CsvReadFeature.TRIM_SPACES).build();
@@ -147,7 +150,9 @@ final class CsvRows {
 
     /** All lines must have the same number of columns, since a space may also group thousands. */
     private static boolean hasColumnsBetweenSpaces(List<String> lines) {
-        List<String> rows = lines.stream().filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
+        List<String> rows = lines.stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
         List<Integer> widths =
                 rows.stream().map(line -> betweenSpaces(line).size()).distinct().toList();
         return widths.size() == 1
@@ -156,10 +161,14 @@ final class CsvRows {
                 && Quantities.unitOf(betweenSpaces(rows.getLast()).get(1)).isEmpty();
     }
 
-    /** Whether this sign separates cells. It is only part of a cell's text if another separator is in all lines that have it, and in more. */
+    /**
+     * Whether this sign separates cells. It is only part of a cell's text if another separator is
+     * in all lines that have it, and in more.
+     */
     private static boolean separates(String sign, List<String> lines) {
         List<String> with = linesWith(sign, lines);
-        List<String> withoutDecimals = with.stream().map(line -> line.replaceAll("\\d,\\d", "")).toList();
+        List<String> withoutDecimals =
+                with.stream().map(line -> line.replaceAll("\\d,\\d", "")).toList();
         return !with.isEmpty()
                 && Stream.of(";", ",")
                         .noneMatch(other -> linesWith(other, withoutDecimals).size() == with.size()

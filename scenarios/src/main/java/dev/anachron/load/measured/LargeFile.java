@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file with more values than a scenario can hold, reduced to the means of equal slices of its sorted values. That keeps the
- * mean, and each percentile to a hundredth of a percent.
+ * A file with more values than a scenario can hold, reduced to the means of equal slices of its
+ * sorted values. That keeps the mean, and each percentile to a hundredth of a percent.
  *
  * @param notices the notices from reading the file
  */

@@ -20,12 +20,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the durations in a CSV file from a measuring tool or a spreadsheet: it chooses the column, takes the unit from its heading, and
- * skips empty cells and summary rows with a notice. The file may have other columns, quoted cells and decimal commas.
+ * Finds the durations in a CSV file from a measuring tool or a spreadsheet: it chooses the column,
+ * takes the unit from its heading, and skips empty cells and summary rows with a notice. The file
+ * may have other columns, quoted cells and decimal commas.
  */
 final class MeasuredColumn {
     private static final Pattern NUMBER = Pattern.compile("[-+]?[\\d.,]*\\d(?:[eE][-+]?\\d{1,2})?");
-    /** The form of values, and of marks for missing ones. A first row in any other form is a heading. */
+    /**
+     * The form of values, and of marks for missing ones. A first row in any other form is a
+     * heading.
+     */
     private static final Pattern VALUE = Pattern.compile(
             "(?is)[-+<>~≈]?\\d.*|.*[.,]\\d.*"
                     + "|.*\\d\\s*(?:ns|us|µs|ms|s)\\b.*|\\W*|(?:time[ds]?[ -]?out|lost|loss|failed|failure|error"
@@ -96,7 +100,8 @@ final class MeasuredColumn {
             return List.of();
         }
         NumberStyle style = new NumberStyle(
-                data.stream().map(row -> row.cell(column)).toList(), sample.cells().size() == 1);
+                data.stream().map(row -> row.cell(column)).toList(),
+                sample.cells().size() == 1);
         noticeThousands(data, column, style);
         boolean bare =
                 data.stream().allMatch(row -> NUMBER.matcher(row.cell(column)).matches());
@@ -150,13 +155,20 @@ final class MeasuredColumn {
                 top.cells().size(), first == 0 ? 0 : rows.get(first - 1).cells().size());
         int[] lacking = IntStream.range(0, width)
                 .filter(i -> top.cell(i).isEmpty())
-                .filter(i -> 2 * some.stream().filter(row -> isValue(row.cell(i))).count() >= some.size())
+                .filter(i ->
+                        2 * some.stream().filter(row -> isValue(row.cell(i))).count()
+                                >= some.size())
                 .toArray();
-        return some.stream().filter(row -> IntStream.of(lacking).allMatch(i -> isValue(row.cell(i)))).findFirst()
+        return some.stream()
+                .filter(row -> IntStream.of(lacking).allMatch(i -> isValue(row.cell(i))))
+                .findFirst()
                 .orElse(top);
     }
 
-    /** The index of the first row of data. Incomplete rows just above the first value are data, too, if a complete row (the heading) is above them. */
+    /**
+     * The index of the first row of data. Incomplete rows just above the first value are data, too,
+     * if a complete row (the heading) is above them.
+     */
     private int firstDataRow(int first) {
         Row firstWithValue = rows.get(first);
         int above = first - 1;
@@ -171,7 +183,8 @@ final class MeasuredColumn {
     }
 
     private List<Row> withoutEmptyCells(List<Row> data, int column) {
-        List<Row> measured = data.stream().filter(row -> !row.cell(column).isEmpty()).toList();
+        List<Row> measured =
+                data.stream().filter(row -> !row.cell(column).isEmpty()).toList();
         List<Row> empty = Stream.concat(
                         data.stream().filter(row -> row.cell(column).isEmpty()), gaps(data))
                 .sorted(Comparator.comparingInt(Row::line))
@@ -185,7 +198,9 @@ final class MeasuredColumn {
         return measured;
     }
 
-    /** In a single column an empty cell is an empty line, unless the whole file is double-spaced. */
+    /**
+     * In a single column an empty cell is an empty line, unless the whole file is double-spaced.
+     */
     private Stream<Row> gaps(List<Row> data) {
         int firstLine = data.getFirst().line();
         int lastLine = data.getLast().line();
@@ -223,7 +238,8 @@ final class MeasuredColumn {
     }
 
     private void noticeThousands(List<Row> data, int column, NumberStyle style) {
-        List<Row> ambiguous = data.stream().filter(row -> style.isAmbiguous(row.cell(column))).toList();
+        List<Row> ambiguous =
+                data.stream().filter(row -> style.isAmbiguous(row.cell(column))).toList();
         if (!ambiguous.isEmpty()) {
             String cell = ambiguous.getFirst().cell(column);
             problems.notice(
@@ -319,7 +335,10 @@ final class MeasuredColumn {
         return -1;
     }
 
-    /** The column with exactly the chosen name, or else all that have it in another letter case or with a unit. */
+    /**
+     * The column with exactly the chosen name, or else all that have it in another letter case or
+     * with a unit.
+     */
     private List<Integer> columnsNamed(Row heading) {
         int exact = heading.cells().indexOf(choice.column);
         return exact >= 0

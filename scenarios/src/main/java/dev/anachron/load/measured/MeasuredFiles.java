@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Replaces the file name in {@code empirical: disk.csv} by the durations in that file; round trips are halved. So all later steps, and the
- * scenario beside a result, have plain lists. Each value keeps its place in the CSV file for messages.
+ * Replaces the file name in {@code empirical: disk.csv} by the durations in that file; round trips
+ * are halved. So all later steps, and the scenario beside a result, have plain lists. Each value
+ * keeps its place in the CSV file for messages.
  */
 public final class MeasuredFiles {
     public static final String KEY = "empirical";
@@ -134,7 +135,9 @@ public final class MeasuredFiles {
         }
     }
 
-    /** The values of a file. The method is public so that the engine for browsers can leave it out. */
+    /**
+     * The values of a file. The method is public so that the engine for browsers can leave it out.
+     */
     public Tree read(Scalar name, String path, String unit, String column)
             throws UnreadableFileException {
         MeasuredColumn.Choice choice = new MeasuredColumn.Choice(unit, column);

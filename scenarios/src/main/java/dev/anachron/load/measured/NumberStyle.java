@@ -3,7 +3,10 @@ package dev.anachron.load.measured;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Finds from all cells of a CSV column whether it has decimal commas or points, and normalises its numbers. A single {@code 1,200} would not show that. */
+/**
+ * Finds from all cells of a CSV column whether it has decimal commas or points, and normalises its
+ * numbers. A single {@code 1,200} would not show that.
+ */
 final class NumberStyle {
     private static final Pattern DECIMAL_COMMA =
             Pattern.compile("[-+]?\\d+,(?:\\d{1,2}|\\d{4,})\\D*");

@@ -5,7 +5,10 @@ import java.util.regex.Pattern;
 
 /** Recognises the labels of rows that a spreadsheet computes from other rows. */
 final class SummaryLabels {
-    /** Subtotals have the name of their group before the word, and pivot tables that of the column after it. */
+    /**
+     * Subtotals have the name of their group before the word, and pivot tables that of the column
+     * after it.
+     */
     private static final Pattern SUMMARY = Pattern.compile(
             "(?:.* )?(?:(?:sub-?)?totals?|sum|summary|overall|average|avg|mean|median|minimum|maximum"
                     + "|count|variance|std|std? ?dev[ps]?|deviation|percentile"
@@ -18,7 +21,10 @@ final class SummaryLabels {
 
     private SummaryLabels() {}
 
-    /** A label such as {@code Max} may be the name of a host, so it counts only below all measurements. */
+    /**
+     * A label such as {@code Max} may be the name of a host, so it counts only below all
+     * measurements.
+     */
     static boolean matches(String label, boolean belowMeasurements) {
         if (label.chars().allMatch(character -> Character.isDigit(character) || character == '.')) {
             return false;

@@ -51,7 +51,10 @@ public record DrawnSetting(String name, Unit unit, Span usual) {
             };
         }
 
-        /** Reads a share. 100% is refused, since then no party would be connected, or a clock would stop. */
+        /**
+         * Reads a share. 100% is refused, since then no party would be connected, or a clock would
+         * stop.
+         */
         private static long units(String text) throws Malformed {
             double share = Quantities.probability(text);
             if (share >= 1) {

@@ -10,10 +10,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A source of random faults during some time, as described under {@code nemesis:}. {@link NemesisFaults}
- * draws its faults from the seed before the run begins; then they are like any others.
+ * A source of random faults during some time, as described under {@code nemesis:}.
+ * {@link NemesisFaults} draws its faults from the seed before the run begins; then they are like
+ * any others.
  *
- * @param fromNanos the beginning of the <i>havoc</i>, the time in which faults (<i>strikes</i>) are drawn
+ * @param fromNanos the beginning of the <i>havoc</i>, the time in which faults (<i>strikes</i>) are
+ *     drawn
  * @param havocNanos the duration of the havoc
  * @param kinds the permitted kinds by name, each with the ranges of its settings
  * @param every the time from one strike to the next
@@ -51,7 +53,8 @@ public record Nemesis(
      * @param kinds whether each kind of fault is switched on or off
      * @param nodes the possible sizes of the cluster; empty to keep its size
      * @param latency the possible latencies; empty to keep those of the links
-     * @param reads the range for the share of reads, in units of a setting; null to keep the workloads
+     * @param reads the range for the share of reads, in units of a setting; null to keep the
+     *     workloads
      */
     public record Swarm(
             boolean kinds,

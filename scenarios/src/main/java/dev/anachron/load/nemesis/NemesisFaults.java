@@ -21,10 +21,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Draws the faults of a {@link Nemesis}, called strikes, from the seed. Every strike, and every kind within it, has a random stream of its
- * own. For each strike, all enabled kinds draw a number, and the greatest one wins. So enabling another kind replaces some strikes, and the
- * times, targets and durations of all others stay as they were. A strike that would exceed a limit (too many at once, too few survivors) is
- * omitted, not postponed.
+ * Draws the faults of a {@link Nemesis}, called strikes, from the seed. Every strike, and every
+ * kind within it, has a random stream of its own. For each strike, all enabled kinds draw a number,
+ * and the greatest one wins. So enabling another kind replaces some strikes, and the times, targets
+ * and durations of all others stay as they were. A strike that would exceed a limit (too many at
+ * once, too few survivors) is omitted, not postponed.
  */
 public final class NemesisFaults {
     static final int STRIKES_AT_MOST = Limit.STRIKES.most();
@@ -93,7 +94,10 @@ public final class NemesisFaults {
         return havoc.strikes;
     }
 
-    /** The nodes that are healed if the others stay broken: a majority of each shard, and the routers. */
+    /**
+     * The nodes that are healed if the others stay broken: a majority of each shard, and the
+     * routers.
+     */
     public static List<String> core(Shards shards, RandomStream random) {
         RandomStream stream = random.child("core");
         Stream<String> majorities = shards.all().stream()
@@ -158,7 +162,10 @@ public final class NemesisFaults {
         return winner;
     }
 
-    /** Draws the nodes that a strike hits: a random number of them, as far as enough survivors remain. */
+    /**
+     * Draws the nodes that a strike hits: a random number of them, as far as enough survivors
+     * remain.
+     */
     private List<String> victims(
             RandomFaultKind kind, List<DrawnFault> lasting, RandomStream stream) {
         int room = shards.all().stream().mapToInt(this::room).sum();

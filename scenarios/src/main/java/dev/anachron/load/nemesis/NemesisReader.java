@@ -24,7 +24,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Declares and reads a scenario's {@code nemesis:}, the source of random faults, and checks that it fits the run's duration and the cluster's size. */
+/**
+ * Declares and reads a scenario's {@code nemesis:}, the source of random faults, and checks that it
+ * fits the run's duration and the cluster's size.
+ */
 public final class NemesisReader {
     public static final List<String> KINDS =
             RandomFaultKind.OF_NEMESIS.stream().map(RandomFaultKind::text).toList();

@@ -40,7 +40,10 @@ public enum RandomFaultKind {
             .sorted(Comparator.comparing(RandomFaultKind::text))
             .toList();
 
-    /** How a nemesis uses a kind: never, as a disturbance, to take nodes out for a while, or also for ever. */
+    /**
+     * How a nemesis uses a kind: never, as a disturbance, to take nodes out for a while, or also
+     * for ever.
+     */
     private enum InNemesis {
         UNUSED,
         DISTURBS,
@@ -75,7 +78,10 @@ public enum RandomFaultKind {
         return settings;
     }
 
-    /** Whether the victims of this kind are down or cut off, so that they are no survivors of a nemesis. */
+    /**
+     * Whether the victims of this kind are down or cut off, so that they are no survivors of a
+     * nemesis.
+     */
     public boolean takesOut() {
         return inNemesis == InNemesis.TAKES_OUT || forGood();
     }

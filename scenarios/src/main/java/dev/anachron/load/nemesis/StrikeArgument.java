@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Draws the details of one random fault of a nemesis, such as the shape of a partition, as the YAML value under the fault's key.
+ * Draws the details of one random fault of a nemesis, such as the shape of a partition, as the YAML
+ * value under the fault's key.
  *
  * @param others the nodes that are not victims, in the scenario's order
  * @param forGood whether the strike lasts for ever

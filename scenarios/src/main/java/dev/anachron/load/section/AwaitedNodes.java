@@ -130,7 +130,10 @@ final class AwaitedNodes {
         };
     }
 
-    /** Whether a request may pass between the leader and any one follower. Arbiters store nothing, so a commit may need all others. */
+    /**
+     * Whether a request may pass between the leader and any one follower. Arbiters store nothing,
+     * so a commit may need all others.
+     */
     private boolean mayNeedAnyNode(Shard shard) {
         return cluster.service(shard).writers() == Service.Writers.LEADER_THROUGH_ANY
                 || settings.number("leaseholder", 0) > 0
@@ -148,7 +151,9 @@ final class AwaitedNodes {
                 : answersNanos(copies, 1 + backups, copies);
     }
 
-    /** Adds the levels at which a coordinator reads before a change, repairs a read, or runs Paxos. */
+    /**
+     * Adds the levels at which a coordinator reads before a change, repairs a read, or runs Paxos.
+     */
     private Stream<Use> withHiddenSteps(List<Use> uses) {
         boolean readsFirst = !PLAIN_COMMANDS.containsAll(commands)
                 || settings.choice("order").equals("read-first");
@@ -187,7 +192,9 @@ final class AwaitedNodes {
         return answersNanos(from, voters.size() / 2 + 1, voters);
     }
 
-    /** The longest time that a node of the first list waits for this many answers, its own included. */
+    /**
+     * The longest time that a node of the first list waits for this many answers, its own included.
+     */
     private long answersNanos(List<NodeId> from, int count, List<NodeId> others) {
         return peers == Peers.ANY && count > 1
                 ? distances.farthestNanos(from, others)

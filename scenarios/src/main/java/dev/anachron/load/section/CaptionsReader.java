@@ -25,7 +25,9 @@ public final class CaptionsReader {
 
     /** Returns all notes in order of time. */
     public List<Caption> captions() {
-        return captions.stream().sorted(Comparator.comparingLong(Caption::atNanos)).toList();
+        return captions.stream()
+                .sorted(Comparator.comparingLong(Caption::atNanos))
+                .toList();
     }
 
     private static String text(String written) throws Malformed {

@@ -40,8 +40,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares and reads a scenario's {@code cluster:}: first the names of nodes and the shards, which other sections need, then the protocol
- * with its settings, clocks, disks and versions. It also reports the protocol's objections to that cluster.
+ * Declares and reads a scenario's {@code cluster:}: first the names of nodes and the shards, which
+ * other sections need, then the protocol with its settings, clocks, disks and versions. It also
+ * reports the protocol's objections to that cluster.
  */
 public final class ClusterReader {
     public static final String ON_EXCEPTION = "on-exception";
@@ -327,7 +328,10 @@ public final class ClusterReader {
         return null;
     }
 
-    /** The objections to the settings, the shards and the number of nodes, of a cluster or of one of its versions. */
+    /**
+     * The objections to the settings, the shards and the number of nodes, of a cluster or of one of
+     * its versions.
+     */
     static List<Objection> objections(Cluster cluster) {
         Protocol protocol = cluster.protocol();
         Shards shards = cluster.shards();

@@ -18,7 +18,10 @@ import dev.anachron.spi.Service;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code consistency:} of a client or a script's step, and refuses a level that the protocol does not offer at the nodes that the client uses. */
+/**
+ * Reads {@code consistency:} of a client or a script's step, and refuses a level that the protocol
+ * does not offer at the nodes that the client uses.
+ */
 public final class Consistency {
 
     private final Cluster cluster;
@@ -34,8 +37,9 @@ public final class Consistency {
     }
 
     /**
-     * The levels of a client: {@code { reads: one, writes: all }}, or a single one. A single level also applies to writes only
-     * in the quorum store: a leader that acknowledged writes at a weak level would lose them.
+     * The levels of a client: {@code { reads: one, writes: all }}, or a single one. A single level
+     * also applies to writes only in the quorum store: a leader that acknowledged writes at a weak
+     * level would lose them.
      *
      * @param cluster null if it cannot be read
      * @param asked the nodes that the client uses

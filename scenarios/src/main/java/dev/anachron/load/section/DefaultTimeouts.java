@@ -93,7 +93,10 @@ public final class DefaultTimeouts {
         this.commands = setup.commands();
     }
 
-    /** The timeouts that differ from their defaults, because they were lengthened or the scenario sets them. */
+    /**
+     * The timeouts that differ from their defaults, because they were lengthened or the scenario
+     * sets them.
+     */
     public static List<Setting> changed(Cluster cluster) {
         return cluster.protocol().settings().stream()
                 .filter(setting -> isScalable(setting)
@@ -140,7 +143,8 @@ public final class DefaultTimeouts {
     }
 
     /**
-     * The default timeouts that are longer than {@link #CLIENT_NANOS}, by the name of the client or its group.
+     * The default timeouts that are longer than {@link #CLIENT_NANOS}, by the name of the client or
+     * its group.
      *
      * @param fitted the cluster with its longer timeouts
      */
@@ -196,7 +200,10 @@ public final class DefaultTimeouts {
         return groups.getOrDefault(id, id.name());
     }
 
-    /** A request may be redirected once, and its node may then need several steps with the others. A third round trip leaves room for the spread. */
+    /**
+     * A request may be redirected once, and its node may then need several steps with the others. A
+     * third round trip leaves room for the spread.
+     */
     private long ofGroup(List<ClientPlan> group, long stepNanos, long electionNanos) {
         Map<List<NodeId>, List<NodeId>> bySeenNodes = new LinkedHashMap<>();
         group.forEach(plan -> bySeenNodes
@@ -237,7 +244,9 @@ public final class DefaultTimeouts {
         return new AwaitedNodes(version, distances, commands, peers);
     }
 
-    /** The cluster with longer timeouts, except those that its section or its system's profile sets. */
+    /**
+     * The cluster with longer timeouts, except those that its section or its system's profile sets.
+     */
     public Cluster fitted(Tree.Mapping written) {
         return withSettings(
                 cluster, whole -> fitted(whole, key -> isSet(key, written)), (name, version) -> {
@@ -274,7 +283,10 @@ public final class DefaultTimeouts {
                 .toList();
     }
 
-    /** The set-up after it has lost a lasting delay, with the timeouts that a file without that delay gets. */
+    /**
+     * The set-up after it has lost a lasting delay, with the timeouts that a file without that
+     * delay gets.
+     */
     public static Setup refitted(Setup setup) {
         GrownTimeouts grown = setup.grown();
         Cluster usual = withSettings(
@@ -388,7 +400,10 @@ public final class DefaultTimeouts {
         return Math.ceil(nanos / SimTime.MILLI) * SimTime.MILLI;
     }
 
-    /** The least length of a timeout. A commit and the three phases of PBFT take several round trips; others cover one, with room for its spread. */
+    /**
+     * The least length of a timeout. A commit and the three phases of PBFT take several round
+     * trips; others cover one, with room for its spread.
+     */
     private double neededNanos(Cluster version, String name) {
         AwaitedNodes awaited = awaited(version);
         return switch (name) {
@@ -412,21 +427,30 @@ public final class DefaultTimeouts {
         };
     }
 
-    /** Even if no request waits for it, a majority must be in time, or else a healthy cluster would keep hints. */
+    /**
+     * Even if no request waits for it, a majority must be in time, or else a healthy cluster would
+     * keep hints.
+     */
     private long requestNanos(AwaitedNodes awaited) {
         return awaited.requestNanos(
                 Stream.concat(uses(setup.clients()).stream(), Stream.of(Use.MAJORITY))
                         .toList());
     }
 
-    /** A back-off that is shorter than a round trip grows to two ballots, so that a rival can finish one. */
+    /**
+     * A back-off that is shorter than a round trip grows to two ballots, so that a rival can finish
+     * one.
+     */
     private double backOffNanos(Cluster paxos) {
         long nanos = awaited(paxos).electionNanos();
         boolean hasRivals = paxos.settings().choice("proposers").equals("all");
         return hasRivals && paxos.settings().duration("back-off") < nanos ? 4.0 * nanos : 0;
     }
 
-    /** Both ends of a range grow by the same factor, since its width ends split votes. A timeout of 0 stays switched off. */
+    /**
+     * Both ends of a range grow by the same factor, since its width ends split votes. A timeout of
+     * 0 stays switched off.
+     */
     private static Object lengthened(Setting setting, Settings settings, double neededNanos) {
         if (setting.kind() == Setting.Kind.DURATION) {
             long nanos = settings.duration(setting.name());

@@ -14,7 +14,9 @@ import dev.anachron.storage.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Declares {@code cluster.disk}, and reads how often disks flush and where writes wait until then. */
+/**
+ * Declares {@code cluster.disk}, and reads how often disks flush and where writes wait until then.
+ */
 final class DiskReader {
     private static final List<String> BUFFERS = List.of("page-cache", "process");
     private static final String SOONER = "sooner";

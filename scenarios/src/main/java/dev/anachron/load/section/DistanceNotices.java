@@ -15,8 +15,9 @@ import dev.anachron.spi.Settings;
 import dev.anachron.workload.register.RegisterWorkload;
 
 /**
- * Gives notices about settings that are valid but probably spoil a run: a client's timeout too short for a sloppy quorum, an election
- * timeout without a range, or Raft messages too small for the round trips and the load.
+ * Gives notices about settings that are valid but probably spoil a run: a client's timeout too
+ * short for a sloppy quorum, an election timeout without a range, or Raft messages too small for
+ * the round trips and the load.
  */
 public final class DistanceNotices {
     private DistanceNotices() {}
@@ -80,7 +81,10 @@ public final class DistanceNotices {
         }
     }
 
-    /** Without pipelining, a follower of Raft gets one full message per round trip, and may fall behind for ever. */
+    /**
+     * Without pipelining, a follower of Raft gets one full message per round trip, and may fall
+     * behind for ever.
+     */
     private static void noticeSmallMessages(
             Tree cluster, Setup setup, long tripNanos, Problems problems) {
         Settings settings = setup.cluster().settings();

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a scenario's {@code expect:}: a verdict for a promise ({@code linearizable: holds}), or a bound for a measure ({@code stale-reads:
- * "> 0"}).
+ * Reads a scenario's {@code expect:}: a verdict for a promise ({@code linearizable: holds}), or a
+ * bound for a measure ({@code stale-reads: "> 0"}).
  *
  * @param fitting the checkers that apply to clients of this protocol
  * @param logs whether the clients use logs

@@ -19,8 +19,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the faults of a scenario's file into words for the description of its set-up, such as "crash", "of n1", "at 2 s" and "for 1 s". Each
- * part is a {@link SetupValue}, so that variants can be compared part by part.
+ * Puts the faults of a scenario's file into words for the description of its set-up, such as
+ * "crash", "of n1", "at 2 s" and "for 1 s". Each part is a {@link SetupValue}, so that variants can
+ * be compared part by part.
  */
 final class FaultValues {
     /** The kinds whose keys are no nouns, or too short to understand. */
@@ -44,7 +45,9 @@ final class FaultValues {
 
     private FaultValues() {}
 
-    /** @param planned the faults as they were read: the written ones, then those that a nemesis drew */
+    /**
+     * @param planned the faults as they were read: the written ones, then those that a nemesis drew
+     */
     static List<SetupValue> of(Mapping written, List<PlannedFault> planned) {
         FaultValues all = new FaultValues();
         List<Mapping> faults = written.maps("faults");
@@ -88,7 +91,10 @@ final class FaultValues {
         }
     }
 
-    /** Whether a fault acts until the run ends. A reader takes a crash or the jump of a clock for an event. */
+    /**
+     * Whether a fault acts until the run ends. A reader takes a crash or the jump of a clock for an
+     * event.
+     */
     private static boolean goesOn(PlannedFault planned) {
         return planned.forNanos() == SimTime.NEVER
                 && planned.until() == null

@@ -36,8 +36,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares and reads a scenario's {@code faults:}. Each item has its timing ({@code at}, {@code for}, {@code every}, {@code when},
- * {@code until}) and one kind, such as {@code crash}, whose {@link FaultKind} decides the form of its targets and settings.
+ * Declares and reads a scenario's {@code faults:}. Each item has its timing ({@code at},
+ * {@code for}, {@code every}, {@code when}, {@code until}) and one kind, such as {@code crash},
+ * whose {@link FaultKind} decides the form of its targets and settings.
  */
 public final class FaultsReader {
     /** The keys that every fault has besides its kind. */
@@ -151,14 +152,19 @@ public final class FaultsReader {
 
     /** The key that names the kind of a written fault; empty if it has none. */
     public static String kindOf(Tree fault) {
-        return Tree.keysOf(fault).stream().filter(key -> !TIMES.contains(key)).findFirst().orElse("");
+        return Tree.keysOf(fault).stream()
+                .filter(key -> !TIMES.contains(key))
+                .findFirst()
+                .orElse("");
     }
 
     /** The form of a fault, for the schema. */
     public static Syntax syntax(List<FaultKind> kinds) {
         return Syntax.keys(
                 COMMON,
-                kinds.stream().map(kind -> new Key(kind.name(), syntax(kind), kind.summary())).toList());
+                kinds.stream()
+                        .map(kind -> new Key(kind.name(), syntax(kind), kind.summary()))
+                        .toList());
     }
 
     private static Syntax syntax(FaultKind kind) {
@@ -208,7 +214,10 @@ public final class FaultsReader {
         return rest;
     }
 
-    /** Where a key belongs if it is a setting of this fault's kind, with an example of the notation; otherwise null. */
+    /**
+     * Where a key belongs if it is a setting of this fault's kind, with an example of the notation;
+     * otherwise null.
+     */
     private static @Nullable String misplacedKeyAdvice(
             Tree.Mapping fault, String key, List<FaultKind> kinds) {
         for (FaultKind kind : kinds) {
@@ -379,7 +388,10 @@ public final class FaultsReader {
         };
     }
 
-    /** Whether a clock fault changes the wall clock. Only such a fault may hit a client, whose timers must keep its schedule. */
+    /**
+     * Whether a clock fault changes the wall clock. Only such a fault may hit a client, whose
+     * timers must keep its schedule.
+     */
     private static boolean setsWallClock(Tree fault) {
         return Tree.keysOf(fault).stream().anyMatch(List.of("jump", "strobe")::contains);
     }
@@ -400,8 +412,9 @@ public final class FaultsReader {
         if (fields == null) {
             return null;
         }
-        List<List<String>> groups =
-                ADD_OR_REMOVE.stream().map(word -> targets.nodes(fields.find(word))).toList();
+        List<List<String>> groups = ADD_OR_REMOVE.stream()
+                .map(word -> targets.nodes(fields.find(word)))
+                .toList();
         if (fields.has("add") == fields.has("remove")) {
             fields.missing(
                     tree.place(),
@@ -473,7 +486,10 @@ public final class FaultsReader {
         return Arguments.messages(filter, settings);
     }
 
-    /** The senders or receivers of a fault; all parties if left out. If the opposite side is left out or {@code all}, {@code others} means all nodes. */
+    /**
+     * The senders or receivers of a fault; all parties if left out. If the opposite side is left
+     * out or {@code all}, {@code others} means all nodes.
+     */
     private List<String> side(@Nullable Tree own, @Nullable Tree opposite) {
         if (own == null) {
             return parties.all();
@@ -493,7 +509,8 @@ public final class FaultsReader {
     /** Reads the targets and the settings of a fault. */
     private @Nullable Fields fields(
             FaultKind kind, Tree tree, List<String> targetKeys, SettingsReader reader) {
-        List<String> keys = Stream.concat(targetKeys.stream(), reader.names().stream()).toList();
+        List<String> keys =
+                Stream.concat(targetKeys.stream(), reader.names().stream()).toList();
         String example = targetKeys.contains(ON)
                 ? targetKeys.getFirst() + ": leader"
                 : example(kind, targetKeys);
@@ -506,7 +523,9 @@ public final class FaultsReader {
      * comes first.
      */
     private static String example(FaultKind kind, List<String> targetKeys) {
-        return kind.settings().stream().filter(setting -> !setting.fallback().isEmpty()).findFirst()
+        return kind.settings().stream()
+                .filter(setting -> !setting.fallback().isEmpty())
+                .findFirst()
                 .map(setting -> setting.name() + ": " + setting.fallback())
                 .orElse(targetKeys.getFirst() + ": leader");
     }

@@ -11,9 +11,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A table of hints for words from textbooks and other tools that a scenario does not accept: {@code kill} gets "did you mean 'crash'?".
- * Each row has regular expressions for the section and key, and optionally for the value ({@code when}) and the protocol
- * ({@code forProtocols}). In a hint, KEY and VALUE stand for what the user wrote.
+ * A table of hints for words from textbooks and other tools that a scenario does not accept:
+ * {@code kill} gets "did you mean 'crash'?". Each row has regular expressions for the section and
+ * key, and optionally for the value ({@code when}) and the protocol ({@code forProtocols}). In a
+ * hint, KEY and VALUE stand for what the user wrote.
  */
 public final class FieldTerms {
     private static final String PAUSED_HOLDER =
@@ -367,7 +368,10 @@ public final class FieldTerms {
     }
 
     private static Optional<Hint> first(List<Term> terms, Guess guess) {
-        return terms.stream().filter(term -> term.fits(guess)).findFirst().map(term -> term.hintFor(guess));
+        return terms.stream()
+                .filter(term -> term.fits(guess))
+                .findFirst()
+                .map(term -> term.hintFor(guess));
     }
 
     /** A pattern for the sections of some steady faults. Other tools have such faults, too. */

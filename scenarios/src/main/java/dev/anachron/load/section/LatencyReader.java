@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Declares and reads a latency distribution in any of its forms, such as {@code 2ms}, {@code 1ms..3ms} or {@code { lognormal: { median: 2ms, p99: 9ms } }}. */
+/**
+ * Declares and reads a latency distribution in any of its forms, such as {@code 2ms},
+ * {@code 1ms..3ms} or {@code { lognormal: { median: 2ms, p99: 9ms } }}.
+ */
 public final class LatencyReader {
 
     private static final List<Key> EXPONENTIAL = List.of(

@@ -8,8 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a notice if a scenario with questions has several register clients without {@code values: counted}, since readers would take a
- * smaller value for an older one. Changing the default instead would change the hashes of stored runs.
+ * Gives a notice if a scenario with questions has several register clients without
+ * {@code values: counted}, since readers would take a smaller value for an older one. Changing the
+ * default instead would change the hashes of stored runs.
  */
 public final class LessonValues {
     private LessonValues() {}
@@ -24,7 +25,9 @@ public final class LessonValues {
         }
     }
 
-    /** The workload of a client if it is {@code register} without {@code values}; otherwise null. */
+    /**
+     * The workload of a client if it is {@code register} without {@code values}; otherwise null.
+     */
     private static @Nullable Tree uncountedRegister(Tree client) {
         Tree workload = Changes.child(client, "workload");
         Tree.Entry kind = Tree.choiceOf(workload);

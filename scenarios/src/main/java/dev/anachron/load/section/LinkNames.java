@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads the name of a link between two parties or regions: {@code n1->n2} for one direction, {@code n1-n2} for both. */
+/**
+ * Reads the name of a link between two parties or regions: {@code n1->n2} for one direction,
+ * {@code n1-n2} for both.
+ */
 final class LinkNames {
     private static final String ARROW = "->";
 

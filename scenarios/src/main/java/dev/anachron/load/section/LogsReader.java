@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads {@code cluster.logs}, the terms of the entries with which each Raft node starts, and refuses logs that Raft cannot have. */
+/**
+ * Reads {@code cluster.logs}, the terms of the entries with which each Raft node starts, and
+ * refuses logs that Raft cannot have.
+ */
 final class LogsReader {
     static final String KEY = "logs";
 
@@ -78,7 +81,10 @@ final class LogsReader {
         }
     }
 
-    /** Figure 3 of the Raft paper: logs with the same term at an index are identical up to that index. */
+    /**
+     * Figure 3 of the Raft paper: logs with the same term at an index are identical up to that
+     * index.
+     */
     private void checkMatching(
             String node,
             List<Tree> items,

@@ -20,7 +20,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads {@code measure:}, the time window and deadline of a run's numbers, and checks the clients in names such as {@code latency.read.p99@europe}. */
+/**
+ * Reads {@code measure:}, the time window and deadline of a run's numbers, and checks the clients
+ * in names such as {@code latency.read.p99@europe}.
+ */
 public final class MeasureReader {
     public static final String KEY = "measure";
 

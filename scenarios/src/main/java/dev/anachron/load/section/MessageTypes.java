@@ -23,7 +23,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Lists the types of messages and timers that a protocol declares, and reports a scenario's names that are none of them. */
+/**
+ * Lists the types of messages and timers that a protocol declares, and reports a scenario's names
+ * that are none of them.
+ */
 public final class MessageTypes {
     public static final List<String> OF_CLIENTS =
             sortedNames(List.of(Request.class, Response.class, SessionMessage.class));
@@ -58,7 +61,10 @@ public final class MessageTypes {
                 : Stream.concat(ofNodes.stream(), ofClients.stream()).toList();
     }
 
-    /** The names of timers, in the order of their declaration; those of a sealed interface are sorted. */
+    /**
+     * The names of timers, in the order of their declaration; those of a sealed interface are
+     * sorted.
+     */
     public static List<String> names(List<Class<? extends Timer>> timers) {
         return timers.stream().flatMap(type -> records(type).sorted()).toList();
     }
@@ -91,7 +97,10 @@ public final class MessageTypes {
         return labels;
     }
 
-    /** The type of message in a label's key, which may add the message's answer, as in {@code VoteReply: yes}. */
+    /**
+     * The type of message in a label's key, which may add the message's answer, as in
+     * {@code VoteReply: yes}.
+     */
     public static String of(Tree.Entry label) {
         return label.key().split(":", -1)[0];
     }

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Refuses a script's steps that use one object as two types, such as a counter and a set, if the store would ignore one of them. Only steps
- * can cause that, since workloads of different types use different keys.
+ * Refuses a script's steps that use one object as two types, such as a counter and a set, if the
+ * store would ignore one of them. Only steps can cause that, since workloads of different types use
+ * different keys.
  */
 final class MixedTypes {
     /** In the order in which a merging store prefers them. A read and a deletion fit all. */

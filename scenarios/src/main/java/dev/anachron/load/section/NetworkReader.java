@@ -27,7 +27,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Declares and reads {@code network:}: the latency and loss of all links, and the exceptions by region, client, type of message and single link. */
+/**
+ * Declares and reads {@code network:}: the latency and loss of all links, and the exceptions by
+ * region, client, type of message and single link.
+ */
 public final class NetworkReader {
     private static final String RETRANSMIT = "retransmit";
 
@@ -106,7 +109,9 @@ public final class NetworkReader {
         this.regions = new RegionsReader(problems, parties, fields.find("regions"));
     }
 
-    /** The parties in each region. The regions are needed before the rest of the section is read. */
+    /**
+     * The parties in each region. The regions are needed before the rest of the section is read.
+     */
     public SortedMap<String, List<String>> regions() {
         return regions.regions();
     }
@@ -134,7 +139,10 @@ public final class NetworkReader {
                 fields.read(RETRANSMIT, Quantities::duration, 0L));
     }
 
-    /** Refuses a party without a region that lacks a latency to one that it talks to, since it would be close to every region at once. */
+    /**
+     * Refuses a party without a region that lacks a latency to one that it talks to, since it would
+     * be close to every region at once.
+     */
     public void refuseUnplaced(Tree.Mapping network, Setup setup) {
         List<Topology.Link> missing = MissingLatencies.of(network, setup);
         if (missing.isEmpty()) {

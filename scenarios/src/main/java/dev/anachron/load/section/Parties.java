@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The names of a scenario's parties (nodes and clients), against which the readers of other sections check names.
+ * The names of a scenario's parties (nodes and clients), against which the readers of other
+ * sections check names.
  *
  * @param nodes the cluster's nodes, in order
  * @param clients the clients, in order
@@ -52,7 +53,10 @@ public record Parties(
         return new Regions(byRegion);
     }
 
-    /** The nodes of a region. Of a shard that has none there, all nodes count, and the same holds for routers. */
+    /**
+     * The nodes of a region. Of a shard that has none there, all nodes count, and the same holds
+     * for routers.
+     */
     List<NodeId> nodesOfRegion(String region) {
         List<NodeId> all = ids(nodes);
         List<NodeId> inRegion = ids(regions.getOrDefault(region, List.of()));

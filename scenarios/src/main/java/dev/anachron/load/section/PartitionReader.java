@@ -26,7 +26,9 @@ record PartitionReader(Problems problems, Parties parties, TargetsReader targets
             new Key("to", TargetsReader.syntax(), "The receivers."));
     private static final String LINKS = "links";
 
-    /** {@code halves}, {@code [[n1], [n2, n3]]}, {@code from: n1, to: n2}, {@code links: [n1-n3]}. */
+    /**
+     * {@code halves}, {@code [[n1], [n2, n3]]}, {@code from: n1, to: n2}, {@code links: [n1-n3]}.
+     */
     @Nullable
     Arguments read(Tree tree) {
         return switch (tree) {
@@ -102,7 +104,9 @@ record PartitionReader(Problems problems, Parties parties, TargetsReader targets
             List<String> group = targets.parties(tree);
             Set<String> here = new TreeSet<>(group);
             group.forEach(word -> here.addAll(targets.members(word)));
-            here.stream().filter(named::contains).findFirst()
+            here.stream()
+                    .filter(named::contains)
+                    .findFirst()
                     .ifPresent(twice -> problems.add(
                             tree.place(), "'" + twice + "' is in two groups of this partition"));
             named.addAll(here);

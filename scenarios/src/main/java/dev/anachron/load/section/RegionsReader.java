@@ -22,7 +22,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the regions of a network, and turns the latencies between them ({@code between:} and {@code remote:}) into latencies of single links. */
+/**
+ * Reads the regions of a network, and turns the latencies between them ({@code between:} and
+ * {@code remote:}) into latencies of single links.
+ */
 final class RegionsReader {
     private static final Latency STOPGAP = Latency.constant(1_000_000);
 

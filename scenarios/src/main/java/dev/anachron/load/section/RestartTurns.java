@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Gives a notice if a rolling restart or an upgrade has no time for all its nodes before the fault or the run ends. */
+/**
+ * Gives a notice if a rolling restart or an upgrade has no time for all its nodes before the fault
+ * or the run ends.
+ */
 record RestartTurns(Setup setup, PlannedFault planned, SourcePosition place, Problems problems) {
 
     void check() {
@@ -64,7 +67,10 @@ record RestartTurns(Setup setup, PlannedFault planned, SourcePosition place, Pro
         return who + (rest.size() == 1 ? " is" : " are");
     }
 
-    /** The names in the order of their turns; an empty one for each node that only the run determines. */
+    /**
+     * The names in the order of their turns; an empty one for each node that only the run
+     * determines.
+     */
     private List<String> nodes(List<String> targets) {
         List<String> all = Parties.names(setup.cluster().nodes());
         List<String> nodes = new ArrayList<>();

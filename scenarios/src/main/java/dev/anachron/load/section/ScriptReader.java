@@ -30,7 +30,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Declares and reads {@code script:}, whose steps are single operations at exact moments, and refuses those that the protocol or client cannot perform. */
+/**
+ * Declares and reads {@code script:}, whose steps are single operations at exact moments, and
+ * refuses those that the protocol or client cannot perform.
+ */
 public final class ScriptReader {
     private static final String UNDER_LOCK = "locked-write";
     private static final String TRANSACTION = "transaction";
@@ -217,7 +220,10 @@ public final class ScriptReader {
         }
     }
 
-    /** Reports a transaction if the protocol has none, and any other command if it has only transactions. */
+    /**
+     * Reports a transaction if the protocol has none, and any other command if it has only
+     * transactions.
+     */
     private void refuseTransactions(Fields step, Command command, Cluster cluster) {
         boolean wanted = command instanceof Command.Transaction;
         if (cluster.transactions() != wanted) {
@@ -322,7 +328,10 @@ public final class ScriptReader {
         };
     }
 
-    /** Reads the argument of a change: {@code { x: 1 }}, or {@code { x: [1, 2] }} for compare-and-set. */
+    /**
+     * Reads the argument of a change: {@code { x: 1 }}, or {@code { x: [1, 2] }} for
+     * compare-and-set.
+     */
     private @Nullable Command change(String function, Tree argument) {
         String example = function.equals("cas") ? "{ x: [1, 2] }" : "{ x: 1 }";
         if (!(argument instanceof Tree.Mapping map) || map.entries().size() != 1) {

@@ -150,8 +150,8 @@ public final class SettingsReader {
     }
 
     /**
-     * Reads a value, which may be 0 or negative only if the default is, since no timer fires every 0
-     * ms, and no probability is negative.
+     * Reads a value, which may be 0 or negative only if the default is, since no timer fires every
+     * 0 ms, and no probability is negative.
      */
     private Object parse(String text, Setting setting, @Nullable Object fallback) throws Malformed {
         if (setting.kind() == Setting.Kind.SHARE

@@ -33,11 +33,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the values that describe a set-up to a reader of a report, such as "Raft", "5 nodes" and "reads: lease", without those that have no
- * effect. Each gets a {@link Rank}, such as stated or default, by which others choose what to show.
+ * Lists the values that describe a set-up to a reader of a report, such as "Raft", "5 nodes" and
+ * "reads: lease", without those that have no effect. Each gets a {@link Rank}, such as stated or
+ * default, by which others choose what to show.
  */
 public final class SetupValues {
-    /** The keys outside the settings that are about the store, its regions or the clients' reads. */
+    /**
+     * The keys outside the settings that are about the store, its regions or the clients' reads.
+     */
     private static final List<String> NOTABLE_KEYS = List.of(
             "shards",
             "routers",
@@ -56,7 +59,10 @@ public final class SetupValues {
     private static final List<String> HANDLED_ELSEWHERE = List.of(
             "protocol", "system", "nodes", "settings", "disk", "clocks", "versions", "name");
 
-    /** The keys of clients and the settings, besides those named read-…, that decide what a read may return. */
+    /**
+     * The keys of clients and the settings, besides those named read-…, that decide what a read may
+     * return.
+     */
     private static final List<String> READ_KEYS = List.of(
             "reads",
             "reads-from",
@@ -68,7 +74,10 @@ public final class SetupValues {
             "guarantee",
             "when-behind");
 
-    /** Further keys that decide what a read returns, if the node that a client asks may answer by itself. */
+    /**
+     * Further keys that decide what a read returns, if the node that a client asks may answer by
+     * itself.
+     */
     private static final List<String> WEAK_READ_KEYS = List.of("sees", "other-regions", "routing");
 
     private static final List<Setting.Kind> TIMINGS = List.of(
@@ -101,8 +110,9 @@ public final class SetupValues {
         UnusedSettings.find(written.without("faults"), setup, all.effects);
         Mapping whole = resolved.section("cluster");
         all.names(cluster.text("system"));
-        List<Entry> versions =
-                cluster.section("versions").entries().stream().filter(all.effects::mayHaveEffect).toList();
+        List<Entry> versions = cluster.section("versions").entries().stream()
+                .filter(all.effects::mayHaveEffect)
+                .toList();
         all.settings(cluster.section("settings"), whole.section("settings"), versions);
         versions.forEach(all::version);
         whole.section("versions").entries().forEach(all::versionTimeouts);
@@ -160,7 +170,10 @@ public final class SetupValues {
                 deployed -> Stream.of(Integer.toString(QuorumProtocol.replicaCount(deployed))));
     }
 
-    /** The read quorum R, or the write quorum W if not {@code reads}, at these levels; without any, at level strong. */
+    /**
+     * The read quorum R, or the write quorum W if not {@code reads}, at these levels; without any,
+     * at level strong.
+     */
     private String quorum(List<String> levels, boolean reads) {
         return atStart(deployed -> (levels.isEmpty() ? Stream.of(STRONG) : levels.stream())
                 .map(level -> level.equals(PAXOS)
@@ -173,7 +186,10 @@ public final class SetupValues {
         return size.isPresent() ? Integer.toString(size.getAsInt()) : level.text();
     }
 
-    /** The levels at which any client reads, or writes if not {@code reads}. A conditional write ignores its level. */
+    /**
+     * The levels at which any client reads, or writes if not {@code reads}. A conditional write
+     * ignores its level.
+     */
     private List<String> levels(boolean reads) {
         Stream<String> stated = setup.clients().stream()
                 .flatMap(plan -> Stream.concat(
@@ -199,7 +215,9 @@ public final class SetupValues {
     }
 
     private List<ScriptStep> steps(ClientPlan plan) {
-        return setup.script().stream().filter(step -> step.client().equals(plan.settings().id())).toList();
+        return setup.script().stream()
+                .filter(step -> step.client().equals(plan.settings().id()))
+                .toList();
     }
 
     private List<String> levelsOfSteps(ClientPlan plan, boolean reads) {
@@ -214,7 +232,8 @@ public final class SetupValues {
 
     private void settings(Mapping written, Mapping resolved, List<Entry> versions) {
         List<Setting> declared = setup.cluster().protocol().settings();
-        List<Setting> effective = declared.stream().filter(UnusedSettings.acting(setup)).toList();
+        List<Setting> effective =
+                declared.stream().filter(UnusedSettings.acting(setup)).toList();
         String main = protocol.equals("raft") ? "reads" : "replication";
         boolean chooses = effective.stream()
                 .anyMatch(setting ->
@@ -315,7 +334,10 @@ public final class SetupValues {
         }
     }
 
-    /** Whether a timing only repeats its default. A system has other defaults, and so have nodes that are far apart. */
+    /**
+     * Whether a timing only repeats its default. A system has other defaults, and so have nodes
+     * that are far apart.
+     */
     private boolean isUsualTiming(Entry setting) {
         return !hasSystem
                 && topic("", setting.key()) == Topic.TIMING
@@ -325,7 +347,10 @@ public final class SetupValues {
                                 && !new DefaultTimeouts(setup).grows(candidate));
     }
 
-    /** Whether {@code joint} is set but the bug skip-joint-consensus is on, so that several members simply change at once. */
+    /**
+     * Whether {@code joint} is set but the bug skip-joint-consensus is on, so that several members
+     * simply change at once.
+     */
     private boolean skipsJointConsensus(Entry setting) {
         return protocol.equals("raft")
                 && setting.key().equals("membership-change")
@@ -333,7 +358,10 @@ public final class SetupValues {
                 && setup.cluster().settings().names("bugs").contains("skip-joint-consensus");
     }
 
-    /** Adds each key of a version as a value of its own, so that variants differ only in the one that they change. */
+    /**
+     * Adds each key of a version as a value of its own, so that variants differ only in the one
+     * that they change.
+     */
     private void version(Entry version) {
         Mapping keys = version.mapping();
         Setup.Version read = setup.cluster().versions().get(version.key());
@@ -350,8 +378,9 @@ public final class SetupValues {
     }
 
     /**
-     * Whether the shown N, R or W already equals this setting. At levels other than strong it does not, although the setting still applies
-     * to the read before an addition, and to a blocking read repair.
+     * Whether the shown N, R or W already equals this setting. At levels other than strong it does
+     * not, although the setting still applies to the read before an addition, and to a blocking
+     * read repair.
      */
     private boolean isInQuorums(Entry setting) {
         String written = setting.text();
@@ -467,7 +496,10 @@ public final class SetupValues {
         return text(tree, false);
     }
 
-    /** @param inner whether the tree is a part of a larger value, so that several parts need brackets */
+    /**
+     * @param inner whether the tree is a part of a larger value, so that several parts need
+     *     brackets
+     */
     private String text(Tree tree, boolean inner) {
         if (tree instanceof Tree.Scalar) {
             return Tree.textOf(tree).replace("..", "–");

@@ -73,7 +73,10 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
                 + (word.equals(target) ? "" : ", once by '" + word + "'");
     }
 
-    /** The targets that a word stands for: the members of a region or group, or else the word itself; empty if it is wrong, which is reported. */
+    /**
+     * The targets that a word stands for: the members of a region or group, or else the word
+     * itself; empty if it is wrong, which is reported.
+     */
     private List<String> resolve(Fields.Word word, List<String> possible, List<String> roles) {
         String text = word.text();
         if (text.startsWith(REGION)) {
@@ -86,7 +89,9 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
             problems.add(
                     word.place(),
                     "each shard has a '" + text + "'; expected one of "
-                            + shards().stream().map(shard -> Targets.of(text, shard)).collect(Collectors.joining(", ")));
+                            + shards().stream()
+                                    .map(shard -> Targets.of(text, shard))
+                                    .collect(Collectors.joining(", ")));
             return List.of();
         }
         boolean isName = parties.clients().contains(text) || parties.groups().containsKey(text);
@@ -112,7 +117,11 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
         } else if (parties.regions().containsKey(text)) {
             problems.add(word.place(), "'" + text + "' is a region; expected " + REGION + text);
         } else if (parties.certain()) {
-            problems.unknown(word.place(), "target", text, Stream.concat(possible.stream(), roles.stream()).toList());
+            problems.unknown(
+                    word.place(),
+                    "target",
+                    text,
+                    Stream.concat(possible.stream(), roles.stream()).toList());
         }
         return List.of();
     }

@@ -36,9 +36,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a scenario's author tells readers: {@code answer:} (sentences with <i>blanks</i> for measured values, such as
- * <code>{stale-reads}</code>), {@code about:}, {@code questions:} and {@code slides:}. Parts about variants that were not selected are left
- * out.
+ * Reads what a scenario's author tells readers: {@code answer:} (sentences with <i>blanks</i> for
+ * measured values, such as <code>{stale-reads}</code>), {@code about:}, {@code questions:} and
+ * {@code slides:}. Parts about variants that were not selected are left out.
  */
 public final class ToldReader {
     public static final String ANSWER = "answer";
@@ -110,7 +110,8 @@ public final class ToldReader {
     }
 
     /**
-     * Checks the names in the slides. A change may have removed a client, which is no mistake of the file.
+     * Checks the names in the slides. A change may have removed a client, which is no mistake of
+     * the file.
      *
      * @param isUserFile whether to say which slides are left out
      */
@@ -121,7 +122,9 @@ public final class ToldReader {
                 continue;
             }
             if (ran(slide)) {
-                List<Variant> shown = running.stream().filter(variant -> slide.variants().contains(storedName(variant.name()))).toList();
+                List<Variant> shown = running.stream()
+                        .filter(variant -> slide.variants().contains(storedName(variant.name())))
+                        .toList();
                 SlidesReader.checkNames((Mapping) item, shown, problems);
             } else if (isUserFile) {
                 problems.notice(
@@ -142,7 +145,10 @@ public final class ToldReader {
                                 selected.contains(name.isEmpty() ? variants.getFirst() : name));
     }
 
-    /** Reports the questions about a variant that come after the end of its run, so that no reader sees them. */
+    /**
+     * Reports the questions about a variant that come after the end of its run, so that no reader
+     * sees them.
+     */
     public void checkMoments(String variant, long durationNanos, Problems variantProblems) {
         for (Tree item : items(QUESTIONS)) {
             Question question = question(item);
@@ -191,7 +197,10 @@ public final class ToldReader {
         return question != null && ran(question.variant());
     }
 
-    /** Whether a variant runs. The scenario as written, with its empty name, always counts, since it stays in the stored file. */
+    /**
+     * Whether a variant runs. The scenario as written, with its empty name, always counts, since it
+     * stays in the stored file.
+     */
     private boolean ran(String variant) {
         return variant.isEmpty() || selected.contains(variant);
     }
@@ -269,12 +278,15 @@ public final class ToldReader {
         if (content.group(2) == null && content.group(3) == null && variants.contains(name)) {
             return new Named(storedName(name));
         }
-        List<String> possible = Stream.concat(values.stream(), variants.stream()).toList();
+        List<String> possible =
+                Stream.concat(values.stream(), variants.stream()).toList();
         problems.unknown(place, "measure or variant", name, possible);
         return new Words("");
     }
 
-    /** A value, whose variant may also follow the noun: {@code {stale-reads old values of lease}}. */
+    /**
+     * A value, whose variant may also follow the noun: {@code {stale-reads old values of lease}}.
+     */
     private Blank blank(SourcePosition place, String name, @Nullable String variant, String noun)
             throws Malformed {
         Matcher after = VARIANT_LAST.matcher(noun);
@@ -312,7 +324,10 @@ public final class ToldReader {
         return storedName(name);
     }
 
-    /** The name under which a variant is stored. That of the scenario as written is empty, so that references to it survive a new name. */
+    /**
+     * The name under which a variant is stored. That of the scenario as written is empty, so that
+     * references to it survive a new name.
+     */
     private String storedName(String variant) {
         return variant.equals(variants.getFirst()) ? "" : variant;
     }

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the event that starts or ends a fault ({@code when:} and {@code until:}), such as {@code vote} or {@code { sent: VoteReply, on: n2 }}. */
+/**
+ * Reads the event that starts or ends a fault ({@code when:} and {@code until:}), such as
+ * {@code vote} or {@code { sent: VoteReply, on: n2 }}.
+ */
 record TriggerReader(Problems problems, MessageTypes messageTypes) {
 
     private static final String EVENT = "event";

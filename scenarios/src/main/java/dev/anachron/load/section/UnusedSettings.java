@@ -31,8 +31,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the keys of a scenario that cannot have an effect in its set-up, such as {@code routing} for a client that sees one node, and
- * records the reason for a notice. Only keys that the author wrote count, not those of a system's profile or of a nemesis.
+ * Finds the keys of a scenario that cannot have an effect in its set-up, such as {@code routing}
+ * for a client that sees one node, and records the reason for a notice. Only keys that the author
+ * wrote count, not those of a system's profile or of a nemesis.
  */
 public final class UnusedSettings {
     private static final String SETTINGS = "settings";
@@ -100,7 +101,9 @@ public final class UnusedSettings {
     }
 
     private static List<Entry> entries(@Nullable Tree tree) {
-        return Tree.entriesOf(tree).stream().filter(entry -> !entry.value().isNothing()).toList();
+        return Tree.entriesOf(tree).stream()
+                .filter(entry -> !entry.value().isNothing())
+                .toList();
     }
 
     // Protocols and workloads
@@ -161,7 +164,10 @@ public final class UnusedSettings {
                         && upgrade.version().equals(version));
     }
 
-    /** Tests whether a setting as a whole can have an effect, whatever single names in its list need. */
+    /**
+     * Tests whether a setting as a whole can have an effect, whatever single names in its list
+     * need.
+     */
     static Predicate<Setting> acting(Setup setup) {
         Situation situation = new UnusedSettings(setup, new Problems())
                 .situation(
@@ -212,7 +218,10 @@ public final class UnusedSettings {
         }
     }
 
-    /** Why a setting has no effect; null if it has one, or if it only repeats its default, which misleads no reader. */
+    /**
+     * Why a setting has no effect; null if it has one, or if it only repeats its default, which
+     * misleads no reader.
+     */
     private @Nullable String unmetRequirement(Setting setting, Situation situation) {
         for (Requirement requirement : setting.requirements()) {
             if (requirement.name().isEmpty() && !requirement.test().test(situation)) {
@@ -232,7 +241,9 @@ public final class UnusedSettings {
     public static @Nullable ClientPlan plan(Mapping written, Setup setup) {
         String name = written.text("name");
         String first = written.value("count") == null ? name : name + "1";
-        return setup.clients().stream().filter(client -> client.settings().id().name().equals(first)).findFirst()
+        return setup.clients().stream()
+                .filter(client -> client.settings().id().name().equals(first))
+                .findFirst()
                 .orElse(null);
     }
 

@@ -19,7 +19,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code cluster.versions}: other versions of the nodes' software. What a version leaves out is as in the cluster. */
+/**
+ * Reads {@code cluster.versions}: other versions of the nodes' software. What a version leaves out
+ * is as in the cluster.
+ */
 public final class VersionsReader {
     static final List<Key> DECLARED = List.of(
             new Key(

@@ -15,7 +15,10 @@ import dev.anachron.workload.probe.ProbeWorkload;
 
 import java.util.List;
 
-/** Checks that the protocol offers what a client's workload needs, such as locks, transactions or sessions, and reports what is missing. */
+/**
+ * Checks that the protocol offers what a client's workload needs, such as locks, transactions or
+ * sessions, and reports what is missing.
+ */
 record WorkloadSupport(Fields client, WorkloadKind kind) {
     void check(ClientPlan plan, Cluster cluster) {
         Workload workload = kind.factory().apply(plan.workloadSettings(), 1);
@@ -64,7 +67,10 @@ record WorkloadSupport(Fields client, WorkloadKind kind) {
                 + "'; expected protocol: program";
     }
 
-    /** Checks a client whose workload needs a session: the protocol must keep sessions, and the client sets its own pace. */
+    /**
+     * Checks a client whose workload needs a session: the protocol must keep sessions, and the
+     * client sets its own pace.
+     */
     private void checkSessions(ClientSettings settings, Cluster cluster) {
         if (!cluster.protocol().keepsSessions(cluster.settings())) {
             refuse(" needs a session with a coordination service;"

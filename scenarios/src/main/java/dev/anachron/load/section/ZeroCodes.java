@@ -7,7 +7,10 @@ import dev.anachron.scenario.Setup.Cluster;
 import java.util.Map;
 import java.util.Set;
 
-/** Words the settings in which 0 is a code and no amount, for descriptions of a set-up: {@code snapshot-every: 0} is shown as "never". */
+/**
+ * Words the settings in which 0 is a code and no amount, for descriptions of a set-up:
+ * {@code snapshot-every: 0} is shown as "never".
+ */
 final class ZeroCodes {
     private static final Set<String> ZEROS = Set.of("0", "0s", "0ms", "0us", "0ns");
     private static final String NEVER = "never";

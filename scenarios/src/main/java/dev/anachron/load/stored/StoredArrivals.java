@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Adds {@code arrivals: closed} to the clients with a rate in a scenario stored before format 3, when that was their default. Edits tree and text. */
+/**
+ * Adds {@code arrivals: closed} to the clients with a rate in a scenario stored before format 3,
+ * when that was their default. Edits tree and text.
+ */
 final class StoredArrivals {
     private static final String KEY = "arrivals";
     private static final String CLOSED = "closed";
@@ -28,7 +31,10 @@ final class StoredArrivals {
     /** Whether a variant or a sweep sets a rate, which the client itself may lack. */
     private final boolean changesRate;
 
-    /** Where the text needs the new key: the place of the key that follows it, and the place of its map. Sorted from the end of the text. */
+    /**
+     * Where the text needs the new key: the place of the key that follows it, and the place of its
+     * map. Sorted from the end of the text.
+     */
     private final SortedMap<SourcePosition, SourcePosition> additions =
             new TreeMap<>(Comparator.comparingInt(SourcePosition::line)
                     .thenComparingInt(SourcePosition::column)

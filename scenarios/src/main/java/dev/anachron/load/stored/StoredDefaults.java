@@ -46,7 +46,10 @@ final class StoredDefaults {
         this.trees = new Trees(stored.place());
     }
 
-    /** The scenario with the old defaults written out. A variant names only those in which it differs from the scenario. */
+    /**
+     * The scenario with the old defaults written out. A variant names only those in which it
+     * differs from the scenario.
+     */
     Mapping written() {
         // Variants and sweeps share their clients, so one quorum store decides for all.
         boolean hasQuorums = head.plans().stream()

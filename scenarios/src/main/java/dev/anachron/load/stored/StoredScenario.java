@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Migrates the scenario stored in a result, sweep, kept test or link from an older format to today's. Its text may change; its runs stay the same. */
+/**
+ * Migrates the scenario stored in a result, sweep, kept test or link from an older format to
+ * today's. Its text may change; its runs stay the same.
+ */
 public final class StoredScenario {
     private static final String LENIENT = "lenient";
     private static final String VARIANTS = "variants";
@@ -39,7 +42,10 @@ public final class StoredScenario {
         return of(source, ScenarioHeader.format(source.text()));
     }
 
-    /** Today's text of a scenario that was stored in this format. A source that is already migrated stays as it is. */
+    /**
+     * Today's text of a scenario that was stored in this format. A source that is already migrated
+     * stays as it is.
+     */
     public static Source of(Source source, int format) {
         if (format >= ScenarioHeader.FORMAT || source.rewritten() != null) {
             return source;
@@ -77,7 +83,10 @@ public final class StoredScenario {
         return new StoredDefaults(stored).written();
     }
 
-    /** The edited text, which keeps the author's comments, if it parses to today's tree; otherwise that tree written as new YAML. */
+    /**
+     * The edited text, which keeps the author's comments, if it parses to today's tree; otherwise
+     * that tree written as new YAML.
+     */
     private static String text(Source source, String edited, Mapping stored, Mapping today) {
         String text = ScenarioHeader.removed(edited)
                 .replace(
@@ -97,7 +106,10 @@ public final class StoredScenario {
         return new StoredVariation(stored, today).migrated(notices);
     }
 
-    /** Migrates each variant alone. Where its changes no longer lead to the result, it replaces the whole section. */
+    /**
+     * Migrates each variant alone. Where its changes no longer lead to the result, it replaces the
+     * whole section.
+     */
     private static Mapping withVariants(Mapping stored, Problems notices) {
         ScenarioReader head = new ScenarioReader(stored, new Problems());
         Mapping root = stored;
@@ -134,7 +146,10 @@ public final class StoredScenario {
         return ResolvedYaml.variant(root, plan, new Problems());
     }
 
-    /** What a variant's changes make of a section; the whole tree, which equals no section, if one of their paths is gone. */
+    /**
+     * What a variant's changes make of a section; the whole tree, which equals no section, if one
+     * of their paths is gone.
+     */
     private static @Nullable Tree section(Mapping root, Plan plan, Entry changes, String key) {
         Problems problems = new Problems();
         Mapping tree = ResolvedYaml.variant(
@@ -160,7 +175,10 @@ public final class StoredScenario {
         return tree == null ? "" : TreeWriter.flow(tree);
     }
 
-    /** Renews the fingerprints under {@code written-for} if they matched before, since the author's text still fits the unchanged runs. */
+    /**
+     * Renews the fingerprints under {@code written-for} if they matched before, since the author's
+     * text still fits the unchanged runs.
+     */
     private static Mapping withAuthorsText(Mapping stored, Mapping today) {
         List<String> known = List.of(stored.text(ScenarioReader.WRITTEN_FOR).split(" "));
         return known.containsAll(WrittenFor.of(stored).fingerprints())

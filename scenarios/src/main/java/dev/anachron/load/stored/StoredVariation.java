@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Rewrites {@code sweep.vary} of a migrated scenario, so that it makes the same runs as the stored one. Drops a path if no rewriting does. */
+/**
+ * Rewrites {@code sweep.vary} of a migrated scenario, so that it makes the same runs as the stored
+ * one. Drops a path if no rewriting does.
+ */
 record StoredVariation(Mapping stored, Mapping today) {
     /** Today's scenario with the rewritten paths and values under {@code sweep.vary}. */
     Mapping migrated(Problems notices) {
@@ -24,7 +27,9 @@ record StoredVariation(Mapping stored, Mapping today) {
         List<Entry> old = Tree.entriesOf(sweep.value("vary"));
         List<Entry> all = new ArrayList<>();
         for (Entry entry : old) {
-            rewritings(entry).stream().filter(other -> givesSameRuns(entry, other)).findFirst()
+            rewritings(entry).stream()
+                    .filter(other -> givesSameRuns(entry, other))
+                    .findFirst()
                     .ifPresentOrElse(
                             all::add,
                             () -> notices.notice(
@@ -84,7 +89,9 @@ record StoredVariation(Mapping stored, Mapping today) {
                         Changes.apply(ResolvedYaml.variant(root, plan, ignored), change, ignored))
                 .map(tree -> migrate ? StoredVariant.migrated(tree, head.seed(), ignored) : tree)
                 .map(tree -> StoredScenario.SECTIONS.stream()
-                        .map(key -> Tree.itemsOf(tree.value(key)).stream().map(StoredVariation::unordered).toList())
+                        .map(key -> Tree.itemsOf(tree.value(key)).stream()
+                                .map(StoredVariation::unordered)
+                                .toList())
                         .toList())
                 .toList();
     }

@@ -81,7 +81,10 @@ final class AccountLevel {
                         : ", the weakest of any client that writes");
     }
 
-    /** The index of the account's level in {@link #levels}; 0 is the strongest. Without writes, it is as strong as the reads need. */
+    /**
+     * The index of the account's level in {@link #levels}; 0 is the strongest. Without writes, it
+     * is as strong as the reads need.
+     */
     private int rank() {
         int defaultRank = levels.indexOf(profile.usual(ConsistencyKeys.WRITES));
         return hasWrites
@@ -114,7 +117,10 @@ final class AccountLevel {
         }
     }
 
-    /** The workload's share of reads; NaN if it names none or a malformed one, which the workload's own reader reports. */
+    /**
+     * The workload's share of reads; NaN if it names none or a malformed one, which the workload's
+     * own reader reports.
+     */
     private static double readShare(Tree workload) {
         for (Entry kind : Tree.entriesOf(workload)) {
             if (kind.value() instanceof Mapping settings

@@ -11,11 +11,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Computes how far a node's clock can be from half of the other clocks, so that a system's profile can refuse scenarios with too wrong clocks. */
+/**
+ * Computes how far a node's clock can be from half of the other clocks, so that a system's profile
+ * can refuse scenarios with too wrong clocks.
+ */
 final class ClockSpread {
     private ClockSpread() {}
 
-    /** The spread at this instant, caused by {@code clocks} and these faults, as a multiple of the smallest uncertainty that a clock claims. */
+    /**
+     * The spread at this instant, caused by {@code clocks} and these faults, as a multiple of the
+     * smallest uncertainty that a clock claims.
+     */
     static double at(long nanos, List<PlannedFault> faults, Setup setup) {
         List<NodeId> nodes = setup.cluster().nodes();
         double[] errors = new double[nodes.size()];
@@ -45,7 +51,9 @@ final class ClockSpread {
         return last == 0 ? 0 : (apartNanos + unplacedNanos) / claimedNanos;
     }
 
-    /** The error that a fault adds at this instant. One with a trigger may begin at any later time. */
+    /**
+     * The error that a fault adds at this instant. One with a trigger may begin at any later time.
+     */
     static double error(PlannedFault planned, long nanos) {
         long sinceNanos = nanos - planned.atNanos();
         if (!(planned.fault() instanceof ClockFault fault) || sinceNanos < 0) {

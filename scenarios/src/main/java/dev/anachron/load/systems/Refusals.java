@@ -49,7 +49,10 @@ public final class Refusals {
         return setup.with(setup.measuring().omitting(omitted));
     }
 
-    /** The place in the scenario that meets the first condition; empty if there are no conditions, or if one is not met. */
+    /**
+     * The place in the scenario that meets the first condition; empty if there are no conditions,
+     * or if one is not met.
+     */
     private static Optional<SourcePosition> place(List<Entry> conditions, Uses uses) {
         List<Optional<SourcePosition>> places = conditions.stream()
                 .map(entry -> uses.place(

@@ -53,7 +53,10 @@ public final class SystemInPlace {
                 : overTcp(of(tree, profile, problems), profile.tree().place());
     }
 
-    /** Adds TCP's defaults to the network: messages keep their order (RFC 9293, 2.2), and are resent after 200 ms (Linux, tcp_rto_min_us). */
+    /**
+     * Adds TCP's defaults to the network: messages keep their order (RFC 9293, 2.2), and are resent
+     * after 200 ms (Linux, tcp_rto_min_us).
+     */
     private static Mapping overTcp(Mapping tree, SourcePosition place) {
         Tree network = tree.value(NETWORK);
         if (network != null && !(network instanceof Mapping)) {
@@ -109,7 +112,10 @@ public final class SystemInPlace {
 
     // The cluster
 
-    /** Turns {@code preferred-starts} off if the first fault is a {@code timeout}, since the scenario then chooses the first leader itself. */
+    /**
+     * Turns {@code preferred-starts} off if the first fault is a {@code timeout}, since the
+     * scenario then chooses the first leader itself.
+     */
     private Mapping withOwnFirstLeader(Mapping cluster, Mapping scenario) {
         String key = "preferred-starts";
         boolean chooses = Tree.itemsOf(scenario.value("faults")).stream()
@@ -166,7 +172,10 @@ public final class SystemInPlace {
         return unreadable ? cluster : cluster.with(SETTINGS, settings);
     }
 
-    /** The given map, with defaults from {@code more}. Disks and clocks are merged key by key, so a given drift keeps the system's uncertainty. */
+    /**
+     * The given map, with defaults from {@code more}. Disks and clocks are merged key by key, so a
+     * given drift keeps the system's uncertainty.
+     */
     static Mapping completed(Mapping given, @Nullable Tree more) {
         Mapping merged = given;
         for (Entry line : Tree.entriesOf(more)) {
@@ -178,7 +187,10 @@ public final class SystemInPlace {
         return merged.withDefaults(more);
     }
 
-    /** A profile's setting may have a second name under {@code also}, so that variants with several systems can share it. */
+    /**
+     * A profile's setting may have a second name under {@code also}, so that variants with several
+     * systems can share it.
+     */
     private Mapping resolveAliases(Mapping given) {
         Mapping settings = given;
         for (Entry line : profile.part(SETTINGS).entries()) {
@@ -199,7 +211,10 @@ public final class SystemInPlace {
         return meaning((Mapping) option.value(), chosen.value(), "value", problems);
     }
 
-    /** The settings that a profile lists under {@code values} for the chosen value, ignoring case; null for an unknown value, which is reported. */
+    /**
+     * The settings that a profile lists under {@code values} for the chosen value, ignoring case;
+     * null for an unknown value, which is reported.
+     */
     static @Nullable Mapping meaning(Mapping values, Tree chosen, String what, Problems problems) {
         String value = Fields.scalar(chosen, text -> text, problems);
         if (value == null) {
@@ -257,7 +272,9 @@ public final class SystemInPlace {
         return changed.with(ConsistencyKeys.KEY, new Mapping(at, levels));
     }
 
-    /** A driver's keys, without those that the client's own {@code sees} or {@code retry} overrides. */
+    /**
+     * A driver's keys, without those that the client's own {@code sees} or {@code retry} overrides.
+     */
     private Mapping driverOf(Mapping client, @Nullable Tree driver) {
         Mapping keys = Tree.mappingOf(driver, place);
         if (listsNodes(client.value("sees"))) {
@@ -266,7 +283,10 @@ public final class SystemInPlace {
         return client.find("retry") == null ? keys : keys.without("repeats");
     }
 
-    /** Whether a client's {@code sees} gives an order of its own, which comes before that of a driver. */
+    /**
+     * Whether a client's {@code sees} gives an order of its own, which comes before that of a
+     * driver.
+     */
     public static boolean listsNodes(@Nullable Tree sees) {
         return sees != null && !Tree.textOf(sees).equals("all");
     }

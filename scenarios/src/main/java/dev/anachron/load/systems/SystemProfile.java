@@ -38,7 +38,10 @@ public record SystemProfile(String name, Mapping tree) {
             "spanner",
             "zookeeper");
 
-    /** The keys of a line in a profile: {@code is} holds its value, and {@code source} the document that supports it. */
+    /**
+     * The keys of a line in a profile: {@code is} holds its value, and {@code source} the document
+     * that supports it.
+     */
     static final String IS = "is";
 
     public static final String SOURCE = "source";
@@ -68,7 +71,10 @@ public record SystemProfile(String name, Mapping tree) {
         return part.value(key) instanceof Mapping line ? line.value(IS) : null;
     }
 
-    /** The rules for refusing scenarios that the model would answer wrongly; {@link Refusals} applies them. */
+    /**
+     * The rules for refusing scenarios that the model would answer wrongly; {@link Refusals}
+     * applies them.
+     */
     public List<Mapping> refused() {
         return tree.maps("refused");
     }

@@ -76,7 +76,10 @@ final class Uses {
         addMeasures(resolved);
     }
 
-    /** Where the scenario first uses one of these names. For a kind with amounts, the first name is a limit that an amount must exceed. */
+    /**
+     * Where the scenario first uses one of these names. For a kind with amounts, the first name is
+     * a limit that an amount must exceed.
+     */
     Optional<SourcePosition> place(String kind, List<String> names) {
         if (amounts.containsKey(kind)) {
             return Optional.ofNullable(
@@ -136,7 +139,10 @@ final class Uses {
         }
     }
 
-    /** Adds a client's timeout and operations. Its consistency level counts only for the operations that it really invokes. */
+    /**
+     * Adds a client's timeout and operations. Its consistency level counts only for the operations
+     * that it really invokes.
+     */
     private void addClient(Mapping client, List<Mapping> steps) {
         Pattern names = memberNames(client);
         Tree level = client.value(ConsistencyKeys.KEY);
@@ -214,7 +220,10 @@ final class Uses {
         }
     }
 
-    /** Whether a fault hits just one follower. This assumes that each shard's first node leads, which holds only without other faults. */
+    /**
+     * Whether a fault hits just one follower. This assumes that each shard's first node leads,
+     * which holds only without other faults.
+     */
     private boolean strikesOneFollower(Entry fault) {
         List<Tree> sides = Tree.itemsOf(fault.value());
         boolean splits = fault.key().equals("partition") && sides.size() == 2;
@@ -241,7 +250,10 @@ final class Uses {
         }
     }
 
-    /** Adds a disk fault's flush time and the share of healthy disks. Overlapping stalls of the same disks count as one. */
+    /**
+     * Adds a disk fault's flush time and the share of healthy disks. Overlapping stalls of the same
+     * disks count as one.
+     */
     private void addDiskFault(PlannedFault planned, DiskFault disk, SourcePosition place) {
         if (disk.trouble() instanceof DiskFault.Slow slow) {
             addFlush(slow.more().percentile90Nanos(), place);
@@ -260,7 +272,10 @@ final class Uses {
         add("healthy-disks-over", 1 - (double) struck / all, place);
     }
 
-    /** Adds the time of a flush with this delay, both in milliseconds and in periods of a disk that is flushed periodically. */
+    /**
+     * Adds the time of a flush with this delay, both in milliseconds and in periods of a disk that
+     * is flushed periodically.
+     */
     private void addFlush(long delayNanos, SourcePosition place) {
         Setup.Work work = setup.cluster().work();
         double nanos = (double) delayNanos + work.diskWrite().percentile90Nanos();

@@ -12,11 +12,17 @@ import dev.anachron.text.SourcePosition;
 
 import java.util.List;
 
-/** Relaxes "sometimes" expectations if a scenario runs with another seed than its author's, since one other seed cannot refute them. */
+/**
+ * Relaxes "sometimes" expectations if a scenario runs with another seed than its author's, since
+ * one other seed cannot refute them.
+ */
 public final class AnotherSeed {
     private AnotherSeed() {}
 
-    /** The changed scenario, with a note of the file's seed if the seed differs and something says "sometimes". A stored copy is then judged alike. */
+    /**
+     * The changed scenario, with a note of the file's seed if the seed differs and something says
+     * "sometimes". A stored copy is then judged alike.
+     */
     public static Mapping marked(Mapping file, Mapping changed) {
         long fileSeed = new ScenarioReader(file, new Problems()).sometimesSeed();
         return fileSeed == new ScenarioReader(changed, new Problems()).seed()

@@ -17,18 +17,29 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a notice for a variant that replaces a map, and so loses settings that the scenario has. */
+/**
+ * Gives a notice for a variant that replaces a map, and so loses settings that the scenario has.
+ */
 public final class DroppedSettings {
-    /** The sections that describe the set-up; another fault, step or expectation is meant as a whole. */
+    /**
+     * The sections that describe the set-up; another fault, step or expectation is meant as a
+     * whole.
+     */
     private static final List<String> SECTIONS =
             List.of("cluster", "network", "clients", "measure", "final-reads");
 
-    /** Keys whose map selects a kind, such as {@code workload: { register: … }}. Selecting another kind drops no setting. */
+    /**
+     * Keys whose map selects a kind, such as {@code workload: { register: … }}. Selecting another
+     * kind drops no setting.
+     */
     private static final List<String> CHOICES = List.of("workload", "routing");
 
     private DroppedSettings() {}
 
-    /** The change without the nulls by which an author confirms that a setting is dropped, so that they do not alter the set-up's fingerprint. */
+    /**
+     * The change without the nulls by which an author confirms that a setting is dropped, so that
+     * they do not alter the set-up's fingerprint.
+     */
     public static Entry withoutNulls(Mapping root, Entry change) {
         List<String> path = Changes.split(change.key());
         return SECTIONS.contains(path.getFirst())
@@ -42,7 +53,8 @@ public final class DroppedSettings {
         }
         List<Entry> kept = new ArrayList<>();
         for (Entry entry : map.entries()) {
-            List<String> below = Stream.concat(path.stream(), Stream.of(entry.key())).toList();
+            List<String> below =
+                    Stream.concat(path.stream(), Stream.of(entry.key())).toList();
             if (!entry.value().isNothing()
                     || isChoice(path, Changes.valueAt(root, path))
                     || Changes.valueAt(root, below) == null) {
@@ -104,7 +116,8 @@ public final class DroppedSettings {
             return;
         }
         for (Entry old : Tree.entriesOf(Changes.valueAt(root, path))) {
-            List<String> below = Stream.concat(path.stream(), Stream.of(old.key())).toList();
+            List<String> below =
+                    Stream.concat(path.stream(), Stream.of(old.key())).toList();
             if (current.find(old.key()) != null) {
                 collectLost(root, variant, below, prefix + old.key() + ".", lost);
             } else if (!old.value().isNothing()
@@ -115,7 +128,10 @@ public final class DroppedSettings {
         }
     }
 
-    /** Whether the map at this path selects a kind. A latency may be under any key, so it is recognized by its form. */
+    /**
+     * Whether the map at this path selects a kind. A latency may be under any key, so it is
+     * recognized by its form.
+     */
     private static boolean isChoice(List<String> path, @Nullable Tree value) {
         List<String> keys = Tree.keysOf(value);
         return CHOICES.contains(path.getLast())

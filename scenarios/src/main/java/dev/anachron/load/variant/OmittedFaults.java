@@ -92,7 +92,9 @@ public final class OmittedFaults {
     }
 
     private static List<String> omitted(Mapping fault) {
-        return Tree.itemsOf(fault.value(FaultsReader.OMITTED)).stream().map(Tree::textOf).toList();
+        return Tree.itemsOf(fault.value(FaultsReader.OMITTED)).stream()
+                .map(Tree::textOf)
+                .toList();
     }
 
     private static long atNanos(Mapping fault) {

@@ -101,7 +101,9 @@ public final class Parameters {
                 && !change.key().contains(".")
                 && !ScenarioReader.KEYS.contains(change.key());
         if (unknown) {
-            List<String> possible = Stream.concat(choicesByName.keySet().stream(), ScenarioReader.KEYS.stream()).toList();
+            List<String> possible = Stream.concat(
+                            choicesByName.keySet().stream(), ScenarioReader.KEYS.stream())
+                    .toList();
             problems.unknown(change.place(), "key", change.key(), possible);
         }
         return unknown;

@@ -219,11 +219,15 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
          * a node if this is required.
          */
         private List<RandomFaultKind> drawKinds(RandomStream stream) {
-            List<RandomFaultKind> kinds = RandomFaultKind.OF_NEMESIS.stream().filter(kind -> nemesis.kinds().containsKey(kind.text())).toList();
+            List<RandomFaultKind> kinds = RandomFaultKind.OF_NEMESIS.stream()
+                    .filter(kind -> nemesis.kinds().containsKey(kind.text()))
+                    .toList();
             if (!nemesis.swarm().kinds()) {
                 return kinds;
             }
-            List<Lot> lots = kinds.stream().map(kind -> new Lot(kind, stream.child(kind.text()).nextDouble())).toList();
+            List<Lot> lots = kinds.stream()
+                    .map(kind -> new Lot(kind, stream.child(kind.text()).nextDouble()))
+                    .toList();
             Lot best = lots.stream()
                     .filter(lot -> lot.kind().forGood() || !nemesis.core())
                     .max(Comparator.comparingDouble(Lot::luck))
@@ -234,12 +238,16 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
                     .toList();
         }
 
-        /** A kind of fault with its random number from 0 to 1. A high number switches the kind on. */
+        /**
+         * A kind of fault with its random number from 0 to 1. A high number switches the kind on.
+         */
         private record Lot(RandomFaultKind kind, double luck) {}
 
         private List<Tree> drawFaults(
                 List<RandomFaultKind> kinds, Shards shards, List<String> core) {
-            value("kinds", kinds.stream().map(RandomFaultKind::text).collect(Collectors.joining(", ")));
+            value(
+                    "kinds",
+                    kinds.stream().map(RandomFaultKind::text).collect(Collectors.joining(", ")));
             List<DrawnFault> strikes = new ArrayList<>();
             try {
                 strikes.addAll(NemesisFaults.draw(nemesis, kinds, shards, core, random));
@@ -248,7 +256,9 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             }
             SortedMap<String, Integer> counts = new TreeMap<>();
             strikes.forEach(strike -> counts.merge(strike.kind().text(), 1, Integer::sum));
-            String byKind = counts.entrySet().stream().map(entry -> entry.getValue() + " " + entry.getKey()).collect(Collectors.joining(", "));
+            String byKind = counts.entrySet().stream()
+                    .map(entry -> entry.getValue() + " " + entry.getKey())
+                    .collect(Collectors.joining(", "));
             value("faults", strikes.size() + (byKind.isEmpty() ? "" : ": " + byKind));
             return strikes.stream().map(DrawnFault::tree).toList();
         }

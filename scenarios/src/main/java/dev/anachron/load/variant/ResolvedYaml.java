@@ -18,11 +18,17 @@ import dev.anachron.text.SourcePosition;
 import java.util.List;
 import java.util.Objects;
 
-/** Turns a loaded scenario, or one of its variants, into a YAML tree that has all changes applied, and writes such trees as text. */
+/**
+ * Turns a loaded scenario, or one of its variants, into a YAML tree that has all changes applied,
+ * and writes such trees as text.
+ */
 public final class ResolvedYaml {
     private static final SourcePosition NOWHERE = SourcePosition.option("");
 
-    /** The keys that concern several variants, such as the answer that compares them. A single variant leaves them out. */
+    /**
+     * The keys that concern several variants, such as the answer that compares them. A single
+     * variant leaves them out.
+     */
     private static final List<String> ACROSS_VARIANTS = List.of(
             "variants",
             "run",

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Such a variant runs as if there were no change, which must not go unnoticed.
  *
  * @param sets the changes, each as {@code path=value}
- * @param withOnly gives the whole scenario with some of the changes only; null if these do not fit without the others
+ * @param withOnly gives the whole scenario with some of the changes only; null if these do not fit
+ *     without the others
  */
 public record UndoneChanges(List<String> sets, Function<List<String>, @Nullable Mapping> withOnly) {
 

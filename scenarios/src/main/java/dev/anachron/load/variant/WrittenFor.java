@@ -42,7 +42,10 @@ public record WrittenFor(List<String> fingerprints) {
         fingerprints = List.copyOf(fingerprints);
     }
 
-    /** The fingerprints of all variants of a scenario as it is now. Its mistakes are reported when it is loaded. */
+    /**
+     * The fingerprints of all variants of a scenario as it is now. Its mistakes are reported when
+     * it is loaded.
+     */
     public static WrittenFor of(Mapping root) {
         Problems ignored = new Problems();
         List<String> all = new ArrayList<>();
@@ -74,16 +77,24 @@ public record WrittenFor(List<String> fingerprints) {
         return fingerprints.contains(runFingerprint(variant));
     }
 
-    /** Whether the variant differs from one that the author knew only in paths that the answer survives. */
+    /**
+     * Whether the variant differs from one that the author knew only in paths that the answer
+     * survives.
+     */
     public boolean fitsAnswer(Mapping root, Mapping variant) {
         return root.value(ScenarioReader.ANSWER_SURVIVES) != null
                 && fingerprints.contains(answerFingerprint(root, variant));
     }
 
-    /** Takes the paths whose knobs are exceeded out of {@code answer-survives}, since the author vouches only for a knob's range. */
+    /**
+     * Takes the paths whose knobs are exceeded out of {@code answer-survives}, since the author
+     * vouches only for a knob's range.
+     */
     static Mapping withinKnobs(Mapping root) {
         List<String> exceeded = KnobsReader.exceeded(root);
-        List<String> paths = survivedPaths(root, new Problems()).stream().map(Fields.Word::text).toList();
+        List<String> paths = survivedPaths(root, new Problems()).stream()
+                .map(Fields.Word::text)
+                .toList();
         List<String> kept = paths.stream()
                 .filter(path ->
                         exceeded.stream().noneMatch(knob -> (knob + ".").startsWith(path + ".")))
@@ -112,14 +123,18 @@ public record WrittenFor(List<String> fingerprints) {
         return fingerprint(variant, RUN_KEYS);
     }
 
-    /** This fingerprint includes the expectations, since only they check the answer against a changed run. */
+    /**
+     * This fingerprint includes the expectations, since only they check the answer against a
+     * changed run.
+     */
     private static String answerFingerprint(Mapping root, Mapping variant) {
         Problems ignored = new Problems();
         Mapping masked = variant;
         for (Fields.Word path : survivedPaths(withinKnobs(root), ignored)) {
             masked = Changes.apply(masked, TREES.entry(path.text(), "any"), ignored);
         }
-        return fingerprint(masked, Stream.concat(RUN_KEYS.stream(), Stream.of(EXPECT)).toList());
+        return fingerprint(
+                masked, Stream.concat(RUN_KEYS.stream(), Stream.of(EXPECT)).toList());
     }
 
     private static List<Fields.Word> survivedPaths(Mapping root, Problems problems) {

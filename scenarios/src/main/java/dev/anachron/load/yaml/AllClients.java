@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Expands paths with a star, such as {@code clients.*.rate}, and orders changes so that one for a single client wins over one for all. */
+/**
+ * Expands paths with a star, such as {@code clients.*.rate}, and orders changes so that one for a
+ * single client wins over one for all.
+ */
 public final class AllClients {
     static final String SECTION = "clients";
     public static final String STAR = "*";
@@ -25,7 +28,10 @@ public final class AllClients {
         return path.size() >= 2 && path.getFirst().equals(SECTION);
     }
 
-    /** Replaces the star in {@code path} by the client that {@code other} names. Without a star or such a client, the path stays as it is. */
+    /**
+     * Replaces the star in {@code path} by the client that {@code other} names. Without a star or
+     * such a client, the path stays as it is.
+     */
     public static String narrowed(String path, String other) {
         List<String> keys = Changes.split(path);
         List<String> others = Changes.split(other);
@@ -50,7 +56,10 @@ public final class AllClients {
         return String.join(".", keys);
     }
 
-    /** These changes in the order in which to apply them. A star also reaches clients that the changes add, and a value for one client always wins over it. */
+    /**
+     * These changes in the order in which to apply them. A star also reaches clients that the
+     * changes add, and a value for one client always wins over it.
+     */
     public static List<Entry> steps(List<Entry> changes) {
         List<Entry> all = new ArrayList<>(changes);
         for (Entry star : changes) {
@@ -65,7 +74,9 @@ public final class AllClients {
     /** First the changes that decide which clients exist, then those of all, then those of one. */
     static List<Entry> ordered(List<Entry> changes) {
         return changes.stream().anyMatch(change -> in(Changes.split(change.key())))
-                ? changes.stream().sorted(Comparator.comparingInt(AllClients::rank)).toList()
+                ? changes.stream()
+                        .sorted(Comparator.comparingInt(AllClients::rank))
+                        .toList()
                 : changes;
     }
 
@@ -74,7 +85,9 @@ public final class AllClients {
         return in(path) ? 1 : isOfClient(path) && path.size() > 2 ? 2 : 0;
     }
 
-    /** The values at this path of the clients that are added or replaced, as changes of their own. */
+    /**
+     * The values at this path of the clients that are added or replaced, as changes of their own.
+     */
     private static List<Entry> ownValues(List<String> path, List<Entry> changes) {
         List<Entry> own = new ArrayList<>();
         for (Entry change : changes) {

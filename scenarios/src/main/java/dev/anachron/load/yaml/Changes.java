@@ -12,12 +12,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds and sets the value at a path: {@code cluster.settings.reads}, {@code clients.c1.rate} (a list's item
- * by its name), {@code faults.2.for} (or by its number, from 1), {@code faults.+} (a new item),
- * {@code clients.*.rate} (of {@link AllClients}).
+ * Finds and sets the value at a path: {@code cluster.settings.reads}, {@code clients.c1.rate} (a
+ * list's item by its name), {@code faults.2.for} (or by its number, from 1), {@code faults.+} (a
+ * new item), {@code clients.*.rate} (of {@link AllClients}).
  *
- * <p>A change does not know which keys exist. A misspelt key gets into the tree with the place of the
- * change, and the reader of that section reports it there.
+ * <p>A change does not know which keys exist. A misspelt key gets into the tree with the place of
+ * the change, and the reader of that section reports it there.
  */
 public final class Changes {
     /** Sections whose keys may contain dots. */
@@ -123,7 +123,10 @@ public final class Changes {
                 : find(entry.value(), path.subList(1, path.size()));
     }
 
-    /** The value at a path; null if there is none. A star stands for the first item that has the value. */
+    /**
+     * The value at a path; null if there is none. A star stands for the first item that has the
+     * value.
+     */
     public static @Nullable Tree valueAt(@Nullable Tree tree, List<String> path) {
         if (tree == null || path.isEmpty()) {
             return tree;
@@ -139,7 +142,10 @@ public final class Changes {
         return valueAt(child(tree, path.getFirst()), rest);
     }
 
-    /** The value of a map's key, or the item of a list with this number or name; null if there is none. */
+    /**
+     * The value of a map's key, or the item of a list with this number or name; null if there is
+     * none.
+     */
     public static @Nullable Tree child(Tree tree, String key) {
         if (tree instanceof Items list) {
             int number = numberOf(list, key);

@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads typed values from one YAML map, for the readers of a scenario's sections. It reports mistakes to {@link Problems} and returns fallbacks. */
+/**
+ * Reads typed values from one YAML map, for the readers of a scenario's sections. It reports
+ * mistakes to {@link Problems} and returns fallbacks.
+ */
 public final class Fields {
     private final Mapping mapping;
     private final Problems problems;
@@ -70,7 +73,10 @@ public final class Fields {
         return tree == null ? none(problems) : of(tree, what, keys, problems);
     }
 
-    /** The fields of the map under a key; none if it is missing, or if it is no map, which is reported. */
+    /**
+     * The fields of the map under a key; none if it is missing, or if it is no map, which is
+     * reported.
+     */
     public Fields section(String key, List<String> keys) {
         Fields section = ofOptional(find(key), "'" + key + "'", keys, problems);
         return section == null ? none(problems) : section;
@@ -162,7 +168,10 @@ public final class Fields {
                                 other.startsWith(key) || Nearest.of(other, List.of(key)) != null);
     }
 
-    /** The entry with one of these keys; null for none or several, which is reported after the words of the rule. */
+    /**
+     * The entry with one of these keys; null for none or several, which is reported after the words
+     * of the rule.
+     */
     public @Nullable Entry exactlyOne(List<String> keys, String rule) {
         List<Entry> given = mapping.entries().stream()
                 .filter(entry -> !entry.value().isNothing() && keys.contains(entry.key()))
@@ -206,7 +215,10 @@ public final class Fields {
         return scalars(find(key), format, problems);
     }
 
-    /** The entries of the map under a key, whose keys the author chooses; none if it is no map, which is reported. */
+    /**
+     * The entries of the map under a key, whose keys the author chooses; none if it is no map,
+     * which is reported.
+     */
     public List<Entry> entries(String key, String expected) {
         return entries(find(key), "'" + key + "'", expected, problems);
     }
@@ -276,7 +288,9 @@ public final class Fields {
         return values;
     }
 
-    /** The entries of a map whose keys the author chooses; none if it is no map, which is reported. */
+    /**
+     * The entries of a map whose keys the author chooses; none if it is no map, which is reported.
+     */
     public static List<Entry> entries(
             @Nullable Tree tree, String what, String expected, Problems problems) {
         if (tree != null && !(tree instanceof Mapping)) {

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Writes a {@link Syntax} as JSON Schema, in draft 7, which every version of yaml-language-server reads. Each value may
- * be null, since an empty value means the default.
+ * Writes a {@link Syntax} as JSON Schema, in draft 7, which every version of yaml-language-server
+ * reads. Each value may be null, since an empty value means the default.
  */
 public final class JsonSchema {
     public static final String DEFINITIONS = "definitions";

@@ -3,7 +3,8 @@ package dev.anachron.load.yaml;
 import java.util.List;
 
 /**
- * A key of a map. The map's reader accepts the name, and the schema for editors and the manual show the rest.
+ * A key of a map. The map's reader accepts the name, and the schema for editors and the manual show
+ * the rest.
  *
  * @param meaning a sentence or two for the scenario's author
  * @param example a valid value for messages; empty for none

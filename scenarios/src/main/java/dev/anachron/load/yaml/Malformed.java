@@ -11,7 +11,9 @@ public final class Malformed extends Exception {
         super(text);
     }
 
-    /** A message that begins with the written value in quotes: {@code '5' has no unit; expected …}. */
+    /**
+     * A message that begins with the written value in quotes: {@code '5' has no unit; expected …}.
+     */
     public Malformed(String written, String complaint) {
         this(Text.quoted(written) + " " + complaint);
     }

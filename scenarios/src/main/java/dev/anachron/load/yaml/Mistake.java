@@ -4,7 +4,9 @@ import dev.anachron.text.SourcePosition;
 
 import java.util.List;
 
-/** A problem as data, so that better advice can replace its message once the whole file is known. */
+/**
+ * A problem as data, so that better advice can replace its message once the whole file is known.
+ */
 public sealed interface Mistake {
     /** A key that its map does not have. */
     record UnknownKey(Tree.Entry entry, List<String> possible) implements Mistake {}

@@ -2,7 +2,10 @@ package dev.anachron.load.yaml;
 
 import java.util.regex.Pattern;
 
-/** The {@link Format}s of names: which characters the name of a scenario, a party or an object may have. */
+/**
+ * The {@link Format}s of names: which characters the name of a scenario, a party or an object may
+ * have.
+ */
 public final class NameFormats {
     private static final Pattern TITLE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
     private static final Pattern PARTY = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
@@ -15,8 +18,8 @@ public final class NameFormats {
     private NameFormats() {}
 
     /**
-     * The name of a scenario or a variant, or a tag. Such names are used in paths and commands, so they must
-     * not have characters with a meaning there.
+     * The name of a scenario or a variant, or a tag. Such names are used in paths and commands, so
+     * they must not have characters with a meaning there.
      */
     public static String title(String text) throws Malformed {
         return checked(

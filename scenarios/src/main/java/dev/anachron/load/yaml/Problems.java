@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what is wrong in a scenario, so that reading can continue: problems refuse the file, and notices warn, as of keys without effect. */
+/**
+ * Collects what is wrong in a scenario, so that reading can continue: problems refuse the file, and
+ * notices warn, as of keys without effect.
+ */
 public final class Problems {
     /** More problems at a time are of no use. */
     private static final int MAX_SHOWN = 100;
@@ -63,7 +66,8 @@ public final class Problems {
     }
 
     /**
-     * Records whether a key has an effect in one variant. The key gets a notice if it has none in any.
+     * Records whether a key has an effect in one variant. The key gets a notice if it has none in
+     * any.
      *
      * @param reason why it has none; null if it has one
      */
@@ -194,7 +198,9 @@ public final class Problems {
         return "unknown " + what + " " + Text.quoted(name) + hint;
     }
 
-    /** The number of problems so far. A reader compares two counts to see whether a part had any. */
+    /**
+     * The number of problems so far. A reader compares two counts to see whether a part had any.
+     */
     public int count() {
         return problems.size();
     }

@@ -3,7 +3,10 @@ package dev.anachron.load.yaml;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The form of a value, as far as an editor can check it. Units, limits and names of parties are left to the readers. */
+/**
+ * The form of a value, as far as an editor can check it. Units, limits and names of parties are
+ * left to the readers.
+ */
 public sealed interface Syntax {
     /** Any value. */
     record Any() implements Syntax {}

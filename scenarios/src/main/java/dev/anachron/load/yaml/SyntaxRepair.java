@@ -115,7 +115,10 @@ final class SyntaxRepair {
         return meant == ' ' || meant == '\t' || meant == Lookalikes.NOTHING;
     }
 
-    /** Masks the characters inside quotes with {@link #HIDDEN}, and appends them to {@code content}, so that they can be put back. */
+    /**
+     * Masks the characters inside quotes with {@link #HIDDEN}, and appends them to {@code content},
+     * so that they can be put back.
+     */
     private static String hideQuoted(String text, StringBuilder content) {
         char[] rest = text.toCharArray();
         char before = '\n';

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** An immutable YAML value: a scalar, a list or a map. Each part has its place in the file, for error messages. */
+/**
+ * An immutable YAML value: a scalar, a list or a map. Each part has its place in the file, for
+ * error messages.
+ */
 public sealed interface Tree {
     SourcePosition place();
 
@@ -105,7 +108,8 @@ public sealed interface Tree {
         }
 
         /**
-         * A copy of the map with this entry, which replaces the entry of the same key or else comes last.
+         * A copy of the map with this entry, which replaces the entry of the same key or else comes
+         * last.
          */
         public Mapping with(Entry entry) {
             List<Entry> changed = new ArrayList<>(entries);
@@ -138,7 +142,10 @@ public sealed interface Tree {
             return new Mapping(place, entries.stream().map(change).toList());
         }
 
-        /** A copy of the map with a change to every map in the list under a key, if there is such a list. */
+        /**
+         * A copy of the map with a change to every map in the list under a key, if there is such a
+         * list.
+         */
         public Mapping withEachMap(String key, UnaryOperator<Mapping> change) {
             return value(key) instanceof Items list ? with(key, list.withEachMap(change)) : this;
         }
@@ -148,7 +155,11 @@ public sealed interface Tree {
         }
 
         public Mapping without(List<String> keys) {
-            return new Mapping(place, entries.stream().filter(entry -> !keys.contains(entry.key())).toList());
+            return new Mapping(
+                    place,
+                    entries.stream()
+                            .filter(entry -> !keys.contains(entry.key()))
+                            .toList());
         }
     }
 
@@ -184,7 +195,10 @@ public sealed interface Tree {
         return tree instanceof Items list ? list.items() : tree == null ? List.of() : List.of(tree);
     }
 
-    /** A word, or a map with one key, as an entry: {@code register} or {@code { register: { keys: 1 } }}; otherwise null. */
+    /**
+     * A word, or a map with one key, as an entry: {@code register} or
+     * {@code { register: { keys: 1 } }}; otherwise null.
+     */
     static @Nullable Entry choiceOf(@Nullable Tree tree) {
         if (tree instanceof Scalar word) {
             return new Entry(word.place(), textOf(word), new Scalar(word.place(), null));

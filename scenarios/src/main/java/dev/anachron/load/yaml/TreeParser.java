@@ -36,7 +36,10 @@ public final class TreeParser {
     /** The part of a line that a message may look at. */
     private static final int MAX_LINE_REST = 200;
 
-    /** A {@code #} that YAML reads as a comment although it probably continues the text, as in {@code request #3}. */
+    /**
+     * A {@code #} that YAML reads as a comment although it probably continues the text, as in
+     * {@code request #3}.
+     */
     private static final Pattern FALSE_COMMENT = Pattern.compile(" +#(?:[^\\s#]| \\d).*");
 
     /** A key that has no space after its colon, which has a message of its own. */
@@ -51,7 +54,10 @@ public final class TreeParser {
     /** The parser counts its offsets in code points. */
     private final int[] characters;
 
-    /** Whether a key or value has typographic look-alikes of YAML's syntax, so that parsing is repeated after {@link SyntaxRepair}. */
+    /**
+     * Whether a key or value has typographic look-alikes of YAML's syntax, so that parsing is
+     * repeated after {@link SyntaxRepair}.
+     */
     private boolean damaged;
 
     /**

@@ -26,7 +26,9 @@ public final class TreeWriter {
         return writer.out.toString();
     }
 
-    /** The text with this top-level entry in the place of the lines of its key, or else at its end. */
+    /**
+     * The text with this top-level entry in the place of the lines of its key, or else at its end.
+     */
     public static String withSection(String text, Tree.Entry section) {
         List<String> lines = new ArrayList<>(text.lines().toList());
         int start = 0;

@@ -5,7 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a YAML error that comes from missing quotes: finds a free text with a character such as a colon or {@code #}, and shows it quoted. */
+/**
+ * Explains a YAML error that comes from missing quotes: finds a free text with a character such as
+ * a colon or {@code #}, and shows it quoted.
+ */
 final class UnquotedText {
     private static final String TEXT_KEY = "(?:" + String.join("|", KeyPath.TEXTS) + "):";
     private static final String COMMAND = "(?:" + String.join("|", KeyPath.COMMANDS) + "):";

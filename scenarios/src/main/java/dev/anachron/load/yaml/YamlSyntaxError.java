@@ -224,7 +224,10 @@ record YamlSyntaxError(int line, int column, String text) {
                             + "' needs quotes; expected \"" + whole.replace("\"", "") + "\"");
         }
 
-        /** The last bracket in a line before a column that is still open there, by its column; 0 if there is none. */
+        /**
+         * The last bracket in a line before a column that is still open there, by its column; 0 if
+         * there is none.
+         */
         private int openBracket(int line, int before) {
             int closed = 0;
             for (int column = Math.min(before - 1, lineAt(line).length()); column > 0; column--) {

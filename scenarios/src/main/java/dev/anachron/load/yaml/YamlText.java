@@ -4,7 +4,10 @@ import dev.anachron.text.UnreadableFileException;
 
 import java.util.List;
 
-/** YAML text with the name of its source. If it comes from a file, it can refer to other files in that file's folder. */
+/**
+ * YAML text with the name of its source. If it comes from a file, it can refer to other files in
+ * that file's folder.
+ */
 public interface YamlText {
     /** The name for messages, usually the file's path. */
     String name();
@@ -15,8 +18,8 @@ public interface YamlText {
     boolean file();
 
     /**
-     * The path of a file that this text names. That file must be in the same folder or below, so that a
-     * file from others cannot show what else is on this machine.
+     * The path of a file that this text names. That file must be in the same folder or below, so
+     * that a file from others cannot show what else is on this machine.
      */
     default String pathBeside(String other, String expected) throws UnreadableFileException {
         if (!file()) {

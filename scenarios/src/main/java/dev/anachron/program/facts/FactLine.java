@@ -11,7 +11,10 @@ import dev.anachron.text.Nearest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Parses and checks a line in which a program notes a fact: {@code @anachron {"fact": "commit", "index": 3}}. Maelstrom only logs such lines. */
+/**
+ * Parses and checks a line in which a program notes a fact:
+ * {@code @anachron {"fact": "commit", "index": 3}}. Maelstrom only logs such lines.
+ */
 public final class FactLine {
     public static final String PREFIX = "@anachron";
 

@@ -23,7 +23,10 @@ public final class MessageEvidence {
 
     private final Map<NodeId, Map<Long, Version>> logs = new HashMap<>();
     private long committed;
-    /** Whether the facts of some step lacked a quorum. That broken rule tells more than its consequences. */
+    /**
+     * Whether the facts of some step lacked a quorum. That broken rule tells more than its
+     * consequences.
+     */
     private boolean lackedQuorum;
 
     private record Candidacy(NodeId node, long term) {}

@@ -113,7 +113,8 @@ public final class NotedLogs {
     }
 
     /**
-     * The write that an answer shows or acknowledges; {@link Version#NONE} if the facts do not account for the answer.
+     * The write that an answer shows or acknowledges; {@link Version#NONE} if the facts do not
+     * account for the answer.
      *
      * @param applied the last entry that the answering node has applied
      */

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A running Python that forks the nodes' processes, which is quicker than starting each; see {@code fork_server.py}. It holds no state of a run. */
+/**
+ * A running Python that forks the nodes' processes, which is quicker than starting each; see
+ * {@code fork_server.py}. It holds no state of a run.
+ */
 public final class ForkServer {
     private static final int MARK_BYTES = 4096;
 
@@ -77,7 +80,10 @@ public final class ForkServer {
                 new FileInputStream(pipes + numbers[2]));
     }
 
-    /** The core of this thread: field 39 of its stat in proc(5). The thread and its nodes take turns, which is quickest on one core. */
+    /**
+     * The core of this thread: field 39 of its stat in proc(5). The thread and its nodes take
+     * turns, which is quickest on one core.
+     */
     private static long core() throws IOException {
         String stat =
                 Files.readString(Path.of("/proc/thread-self/stat"), StandardCharsets.ISO_8859_1);
@@ -113,7 +119,10 @@ public final class ForkServer {
         }
     }
 
-    /** A process that the server has forked. Its pid is not reused until the server has fetched its exit code. */
+    /**
+     * A process that the server has forked. Its pid is not reused until the server has fetched its
+     * exit code.
+     */
     private final class Forked extends Process {
         private static final int KILLED = 137;
 

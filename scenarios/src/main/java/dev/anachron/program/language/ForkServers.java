@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A pool of {@link ForkServer}s for one Python program. Runs borrow them, and idle ones end when no run has begun for two seconds. */
+/**
+ * A pool of {@link ForkServer}s for one Python program. Runs borrow them, and idle ones end when no
+ * run has begun for two seconds.
+ */
 public final class ForkServers {
     private static final long IDLE_SECONDS = 2;
 
@@ -24,7 +27,10 @@ public final class ForkServers {
         this.possible = !command.isEmpty() && Threads.canBeSeen();
     }
 
-    /** Lends a server to a run; null if the program cannot be forked. The first run gets one, too, since Python 3.13 draws random bytes at a plain start. */
+    /**
+     * Lends a server to a run; null if the program cannot be forked. The first run gets one, too,
+     * since Python 3.13 draws random bytes at a plain start.
+     */
     public @Nullable ForkServer borrow(Path library) {
         runs.incrementAndGet();
         if (!possible) {

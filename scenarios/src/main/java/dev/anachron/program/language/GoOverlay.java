@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Writes patched copies of files of the user's Go runtime for {@code go build -overlay}, so that a program gets virtual time and seeded randomness. */
+/**
+ * Writes patched copies of files of the user's Go runtime for {@code go build -overlay}, so that a
+ * program gets virtual time and seeded randomness.
+ */
 public final class GoOverlay {
     private static final String NETPOLL = "runtime/netpoll_epoll.go";
     private static final String SYSCALLS = "syscall/syscall_unix.go";
@@ -21,7 +24,10 @@ public final class GoOverlay {
     /** Go has moved this package twice. */
     private static final Pattern SYSCALL_PACKAGE = Pattern.compile("\"([\\w/]*syscall[\\w/]*)\"");
 
-    /** A patch of one file. The text must occur once in it. The replacement has no line break, so stack traces keep their line numbers. */
+    /**
+     * A patch of one file. The text must occur once in it. The replacement has no line break, so
+     * stack traces keep their line numbers.
+     */
     private record Change(String file, String text, String replacement) {
         /** Puts code at the start of a function. */
         static Change first(String file, String head, String code) {
@@ -88,7 +94,9 @@ public final class GoOverlay {
         this.version = version;
     }
 
-    /** Writes the changed files into the folder, and returns the file for {@code go build -overlay}. */
+    /**
+     * Writes the changed files into the folder, and returns the file for {@code go build -overlay}.
+     */
     public Path writeTo(Path folder) throws IOException {
         Map<String, String> files = new LinkedHashMap<>();
         for (Change change : CHANGES) {

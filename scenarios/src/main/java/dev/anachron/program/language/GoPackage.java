@@ -16,7 +16,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a program in Go (a folder with a package, or one file) with the user's own {@code go}, and patches its runtime for virtual time. */
+/**
+ * Builds a program in Go (a folder with a package, or one file) with the user's own {@code go}, and
+ * patches its runtime for virtual time.
+ */
 public record GoPackage(Path place, Launcher launcher) {
     /** The releases of Go with which virtual time was tested. */
     static final String KNOWN = "1.23 to 1.26";
@@ -40,7 +43,8 @@ public record GoPackage(Path place, Launcher launcher) {
     }
 
     /**
-     * Builds the program, and returns the executable file. Go's cache makes this quick from the second time on.
+     * Builds the program, and returns the executable file. Go's cache makes this quick from the
+     * second time on.
      *
      * @param temporary an empty folder
      * @param stepped whether the program needs no change of Go's runtime
@@ -83,7 +87,9 @@ public record GoPackage(Path place, Launcher launcher) {
         words.addAll(
                 inModule && Files.isDirectory(place)
                         ? List.of(".")
-                        : files(place).stream().map(file -> "./" + file.getFileName()).toList());
+                        : files(place).stream()
+                                .map(file -> "./" + file.getFileName())
+                                .toList());
         launcher.handOver(folder);
         go(goRoot, words);
         if (FileStart.begin(executable).equals("!<ar")) {
@@ -95,7 +101,9 @@ public record GoPackage(Path place, Launcher launcher) {
         return executable;
     }
 
-    /** Asks in an empty folder, since the go.mod of a submission could name a toolchain to download. */
+    /**
+     * Asks in an empty folder, since the go.mod of a submission could name a toolchain to download.
+     */
     private Path offeredToolchain(Path empty) throws IOException {
         Path root = Path.of(new GoPackage(empty, Launcher.PLAIN)
                 .go(null, List.of("env", "GOROOT"))

@@ -16,8 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the interpreters of scripts. Version managers such as pyenv put a script in their place, which takes much
- * longer than the interpreter's own start. Each run starts every node, so that script is used only once.
+ * Finds the interpreters of scripts. Version managers such as pyenv put a script in their place,
+ * which takes much longer than the interpreter's own start. Each run starts every node, so that
+ * script is used only once.
  */
 public final class Interpreters {
     private static final String PYTHON = "python3";

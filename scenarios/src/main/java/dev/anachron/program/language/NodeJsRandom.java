@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
-/** Seeds the random numbers of Node.js. It uses the environment, which also reaches a Node.js that a script starts. */
+/**
+ * Seeds the random numbers of Node.js. It uses the environment, which also reaches a Node.js that a
+ * script starts.
+ */
 public final class NodeJsRandom {
     public static final String SCRIPT = "random.cjs";
 

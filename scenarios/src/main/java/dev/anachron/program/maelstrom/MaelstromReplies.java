@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Checks and counts a program's replies as strictly as Maelstrom's clients do (its client.clj and workloads.md), for {@code as-maelstrom}. */
+/**
+ * Checks and counts a program's replies as strictly as Maelstrom's clients do (its client.clj and
+ * workloads.md), for {@code as-maelstrom}.
+ */
 public final class MaelstromReplies {
     private static final Map<String, String> RESULT_FIELDS = Map.of(
             "echo_ok",
@@ -25,13 +28,19 @@ public final class MaelstromReplies {
             "list_committed_offsets_ok",
             "offsets");
 
-    /** The workloads whose clients in Maelstrom do not use {@code with-errors}, so an error leaves the outcome unknown. */
+    /**
+     * The workloads whose clients in Maelstrom do not use {@code with-errors}, so an error leaves
+     * the outcome unknown.
+     */
     private static final Set<MaelstromWorkload> WITHOUT_FAILURES = Set.of(
             MaelstromWorkload.G_SET, MaelstromWorkload.G_COUNTER, MaelstromWorkload.PN_COUNTER);
 
     private MaelstromReplies() {}
 
-    /** Converts {@code end}, Anachron's usual reading of a reply, into the result that Maelstrom would record. */
+    /**
+     * Converts {@code end}, Anachron's usual reading of a reply, into the result that Maelstrom
+     * would record.
+     */
     public static End counted(
             End end, MaelstromWorkload workload, Command command, ProgramMessage reply) {
         if (!reply.type().equals("error")) {

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Translates a client's command into the JSON request of a Maelstrom workload (its workloads.md), and the program's reply into a result. */
+/**
+ * Translates a client's command into the JSON request of a Maelstrom workload (its workloads.md),
+ * and the program's reply into a result.
+ */
 public enum MaelstromWorkload {
     /** Registers. */
     LIN_KV("lin-kv", "register", "") {
@@ -252,7 +255,8 @@ public enum MaelstromWorkload {
     /**
      * The result of a command, from the answer to its request.
      *
-     * @throws MisbehavedProgramException for an answer of another kind, which Maelstrom refuses, too
+     * @throws MisbehavedProgramException for an answer of another kind, which Maelstrom refuses,
+     *     too
      */
     public End end(Command command, RawObject answer, WireNames names) {
         String asked = RawObject.of(Objects.requireNonNull(ask(command, names))).text("type");

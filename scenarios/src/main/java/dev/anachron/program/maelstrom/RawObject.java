@@ -87,7 +87,10 @@ public record RawObject(Map<String, String> values) implements JsonValue {
         return text.substring(begin, (int) in.currentLocation().getCharOffset());
     }
 
-    /** One text for all ways to write this JSON value: without spaces or needless escapes, and with fields in order. */
+    /**
+     * One text for all ways to write this JSON value: without spaces or needless escapes, and with
+     * fields in order.
+     */
     public static String canonical(String raw) {
         if (raw.startsWith("{")) {
             try {

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers nodes' requests to Maelstrom's services (its services.md): three key-value stores and a timestamp source. Faults do not reach them. */
+/**
+ * Answers nodes' requests to Maelstrom's services (its services.md): three key-value stores and a
+ * timestamp source. Faults do not reach them.
+ */
 public final class Services {
     public static final List<String> NAMES = List.of("lin-kv", "seq-kv", "lww-kv", "lin-tso");
 

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Builds the JSON requests of Maelstrom's workload {@code kafka}, and parses the program's replies. */
+/**
+ * Builds the JSON requests of Maelstrom's workload {@code kafka}, and parses the program's replies.
+ */
 final class WireLogs {
     private static final String MESSAGES = "msgs";
     private static final String OFFSETS = "offsets";

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Translates a scenario's keys, logs and clients into the unique names that programs see in one run, and decides whether a 0 means "no value". */
+/**
+ * Translates a scenario's keys, logs and clients into the unique names that programs see in one
+ * run, and decides whether a 0 means "no value".
+ */
 public final class WireNames {
     /** The party that sends {@code init} to a node and receives the answer. */
     public static final String STARTER = "c0";
@@ -62,7 +65,10 @@ public final class WireNames {
         writesZero |= value == 0;
     }
 
-    /** Whether a value that was read means "no value". A program may answer 0 for that, as long as no client has written 0. */
+    /**
+     * Whether a value that was read means "no value". A program may answer 0 for that, as long as
+     * no client has written 0.
+     */
     boolean isNil(Value read) {
         boolean zero = !writesZero && read.equals(Value.of(0));
         callsNilZero |= zero;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the JSON requests of Maelstrom's transaction workloads, lists of {@code [function, key, value]}, and checks and parses the replies. */
+/**
+ * Builds the JSON requests of Maelstrom's transaction workloads, lists of
+ * {@code [function, key, value]}, and checks and parses the replies.
+ */
 enum WireTransactions {
     REGISTERS,
     LISTS;

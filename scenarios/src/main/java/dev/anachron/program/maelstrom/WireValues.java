@@ -62,7 +62,10 @@ public final class WireValues {
                         + shown(String.valueOf(answer.raw(field))) + "; expected " + expected);
     }
 
-    /** The beginning of a line for a message. Control characters, which a terminal would obey, are replaced. */
+    /**
+     * The beginning of a line for a message. Control characters, which a terminal would obey, are
+     * replaced.
+     */
     public static String shown(String line) {
         String begin = line.length() > MAX_SHOWN ? line.substring(0, MAX_SHOWN) + "…" : line;
         return begin.replaceAll("\\p{Cntrl}", "\ufffd");

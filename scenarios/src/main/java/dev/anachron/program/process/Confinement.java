@@ -24,9 +24,9 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
- * Starts the processes of one submission without the teacher's rights: in bubblewrap, or else, for root, as another user. In
- * bubblewrap, only one folder is writable. All shared files lie directly in that folder, so no process can turn the way to them
- * into a link.
+ * Starts the processes of one submission without the teacher's rights: in bubblewrap, or else, for
+ * root, as another user. In bubblewrap, only one folder is writable. All shared files lie directly
+ * in that folder, so no process can turn the way to them into a link.
  */
 public final class Confinement implements Launcher {
     private static final List<String> SYSTEM_FILES =
@@ -42,7 +42,10 @@ public final class Confinement implements Launcher {
     /** The place of the code in bubblewrap, so that its messages are the same each time. */
     private static final String CODE = "/submission";
 
-    /** The user of confined processes, far above the numbers of accounts. Each submission of a class has its own Java, and so its own user. */
+    /**
+     * The user of confined processes, far above the numbers of accounts. Each submission of a class
+     * has its own Java, and so its own user.
+     */
     private static final int USER = 0x7000_0000 + (int) ProcessHandle.current().pid();
 
     /** Bubblewrap ends with the thread that started it, so that thread must last. */
@@ -84,7 +87,10 @@ public final class Confinement implements Launcher {
         return confinement;
     }
 
-    /** Creates a missing folder that only its owner can enter, if only permissions can hide folders on this machine. */
+    /**
+     * Creates a missing folder that only its owner can enter, if only permissions can hide folders
+     * on this machine.
+     */
     public static void createHidden(Path folder) throws IOException {
         if (!Files.exists(folder) && !hasBubblewrap() && succeeds(asOtherUser(), "true")) {
             Files.setAttribute(Files.createDirectories(folder), "unix:mode", 0700);
@@ -134,7 +140,10 @@ public final class Confinement implements Launcher {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** Checks that programs can enter their own folder and none of these. It compares inodes, since bubblewrap may have empty folders of the same names. */
+    /**
+     * Checks that programs can enter their own folder and none of these. It compares inodes, since
+     * bubblewrap may have empty folders of the same names.
+     */
     private void probe(List<Path> folders) throws IOException {
         List<String> find = new ArrayList<>(List.of("find", nodes.toString()));
         for (Path folder : folders) {
@@ -251,7 +260,10 @@ public final class Confinement implements Launcher {
         }
     }
 
-    /** Makes a tool and its libraries readable, but not the whole folder above its {@code bin}, which can be the teacher's home. */
+    /**
+     * Makes a tool and its libraries readable, but not the whole folder above its {@code bin},
+     * which can be the teacher's home.
+     */
     @Override
     public void offer(Path tool) throws IOException {
         for (Path path : List.of(tool.toRealPath(), tool.toAbsolutePath())) {
@@ -284,7 +296,10 @@ public final class Confinement implements Launcher {
                 folder.toString());
     }
 
-    /** Ends the processes and deletes their files. Without a namespace, processes can outlive their node. */
+    /**
+     * Ends the processes and deletes their files. Without a namespace, processes can outlive their
+     * node.
+     */
     private void end() {
         if (!inBubblewrap) {
             ProcessHandle.allProcesses()

@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the processes of a submission when their folder grows too large. Bubblewrap can limit only a file system of its own, but
- * this folder is shared with the simulator, so it is measured again and again.
+ * Ends the processes of a submission when their folder grows too large. Bubblewrap can limit only a
+ * file system of its own, but this folder is shared with the simulator, so it is measured again and
+ * again.
  */
 final class FolderQuota {
     /** Leaves room for Go, whose cache of compiled packages is in the folder. */

@@ -20,7 +20,10 @@ public interface Launcher {
         return builder.start();
     }
 
-    /** The place for a file of a temporary folder that the processes use, too. They may have put a link there. */
+    /**
+     * The place for a file of a temporary folder that the processes use, too. They may have put a
+     * link there.
+     */
     default Path shared(Path folder, String name) {
         return folder.resolve(name);
     }
@@ -31,7 +34,9 @@ public interface Launcher {
     /** Lets the processes read a temporary folder. */
     default void reveal(Path folder) throws IOException {}
 
-    /** Lets the processes use an installed tool: a folder, or an executable file with its libraries. */
+    /**
+     * Lets the processes use an installed tool: a folder, or an executable file with its libraries.
+     */
     default void offer(Path tool) throws IOException {}
 
     /** Deletes a temporary folder with its shared files. */

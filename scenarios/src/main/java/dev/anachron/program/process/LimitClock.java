@@ -6,8 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The clock of the limits that stop hanging code. It follows real time, but slows down while other processes take the
- * processors, so that a busy machine makes no correct code hang. Only Linux shows that.
+ * The clock of the limits that stop hanging code. It follows real time, but slows down while other
+ * processes take the processors, so that a busy machine makes no correct code hang. Only Linux
+ * shows that.
  *
  * <p>Rejected: processor time, since code that sleeps or deadlocks would never reach its limit.
  */
@@ -23,7 +24,10 @@ public final class LimitClock {
 
     private LimitClock() {}
 
-    /** The time since the clock's first use. It moves twice a second, so it suits only limits of whole seconds. */
+    /**
+     * The time since the clock's first use. It moves twice a second, so it suits only limits of
+     * whole seconds.
+     */
     public static long nanos() {
         return nanos;
     }

@@ -18,10 +18,16 @@ final class Mailbox {
     private static final int ERRORS_OFFSET = OUTPUT_OFFSET + Long.BYTES + BUFFER_BYTES;
     static final int SIZE = ERRORS_OFFSET + Long.BYTES + BUFFER_BYTES;
 
-    /** The longest busy wait for a report. After this long, checking the threads in {@code /proc} costs comparatively little. */
+    /**
+     * The longest busy wait for a report. After this long, checking the threads in {@code /proc}
+     * costs comparatively little.
+     */
     private static final long SPIN_NANOS = 2_000_000;
 
-    /** The value at {@link #MODE_OFFSET} of a program that reports only some waits; 0 means that it reports none. */
+    /**
+     * The value at {@link #MODE_OFFSET} of a program that reports only some waits; 0 means that it
+     * reports none.
+     */
     private static final long SOMETIMES = 2;
 
     private static final long SHORT_SPIN_NANOS = 300_000;
@@ -33,13 +39,18 @@ final class Mailbox {
         this.memory = memory.order(ByteOrder.nativeOrder());
     }
 
-    /** Counts bytes before they are written to the program's standard input or to the pipe that wakes it. */
+    /**
+     * Counts bytes before they are written to the program's standard input or to the pipe that
+     * wakes it.
+     */
     void sent(int bytes) {
         sentBytes += bytes;
         memory.putLong(SENT_OFFSET, sentBytes);
     }
 
-    /** Whether the program has dealt with all that was sent. It may also wait without reporting it. */
+    /**
+     * Whether the program has dealt with all that was sent. It may also wait without reporting it.
+     */
     boolean isIdle() {
         boolean idle = sentBytes > 0 && memory.getLong(HANDLED_OFFSET) == sentBytes;
         VarHandle.acquireFence();

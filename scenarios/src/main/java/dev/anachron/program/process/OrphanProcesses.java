@@ -69,7 +69,10 @@ public final class OrphanProcesses {
         return more;
     }
 
-    /** An empty environment means a starting program or a kernel thread, and only the program has an executable file. */
+    /**
+     * An empty environment means a starting program or a kernel thread, and only the program has an
+     * executable file.
+     */
     private static boolean isStarting(Path process) {
         try {
             Files.readSymbolicLink(process.resolve("exe"));

@@ -22,7 +22,9 @@ public final class Patience {
         return left;
     }
 
-    /** Whether the time has run out for something that began at this time of the {@link LimitClock}. */
+    /**
+     * Whether the time has run out for something that began at this time of the {@link LimitClock}.
+     */
     boolean isOverSince(long sinceNanos) {
         return LimitClock.nanos() - sinceNanos > left.toNanos();
     }

@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Measures how much of the processor time that some threads wanted they got, from their {@code schedstat} in {@code /proc}. */
+/**
+ * Measures how much of the processor time that some threads wanted they got, from their
+ * {@code schedstat} in {@code /proc}.
+ */
 final class ProcessorShare {
     /** Even on a hopelessly busy machine, a limit is reached. */
     private static final double LEAST = 1.0 / 30;

@@ -2,12 +2,18 @@ package dev.anachron.program.process;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** Keeps a run from going faster than the machine's clock, so that a program's own timers fire before it is judged. */
+/**
+ * Keeps a run from going faster than the machine's clock, so that a program's own timers fire
+ * before it is judged.
+ */
 public final class RealTime {
     /** How often a program is asked whether a timer has made it write something. */
     public static final long POLL_NANOS = 5_000_000;
 
-    /** A run that is further behind does not hurry to catch up, since its programs' timers would then come late. */
+    /**
+     * A run that is further behind does not hurry to catch up, since its programs' timers would
+     * then come late.
+     */
     private static final long BEHIND_AT_MOST = 4 * POLL_NANOS;
 
     private long offsetNanos;

@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Drives one node's process: writes its input, reads its output until all its threads wait, and reports if it hangs, floods or ends. */
+/**
+ * Drives one node's process: writes its input, reads its output until all its threads wait, and
+ * reports if it hangs, floods or ends.
+ */
 public final class RunningProgram implements Guest {
     /**
      * If its threads cannot be observed, a program that has written nothing for this long counts as
@@ -22,7 +25,9 @@ public final class RunningProgram implements Guest {
      */
     private static final long QUIET_NANOS = 20_000_000L;
 
-    /** A program that starts may seem to wait for a moment, while the system loads what it needs. */
+    /**
+     * A program that starts may seem to wait for a moment, while the system loads what it needs.
+     */
     private static final long SETTLED_NANOS = 50_000_000L;
 
     /** A program that waits for this long after its start will not answer. */
@@ -171,7 +176,10 @@ public final class RunningProgram implements Guest {
         }
     }
 
-    /** Waits for the first line after the program's start, which takes longer; false if the program first waits for virtual time. */
+    /**
+     * Waits for the first line after the program's start, which takes longer; false if the program
+     * first waits for virtual time.
+     */
     private boolean awaitFirstOutput() {
         long startNanos = LimitClock.nanos();
         long silentSince = startNanos;
@@ -297,7 +305,9 @@ public final class RunningProgram implements Guest {
                 "the program has ended with exit code " + process.exitValue() + errors.lastWords());
     }
 
-    /** Ends a program that leaves its input unread, since telling it more would wait without end. */
+    /**
+     * Ends a program that leaves its input unread, since telling it more would wait without end.
+     */
     private void killIfNotReading() {
         long since = writingSince;
         if (since != 0 && patience.isOverSince(since)) {
@@ -342,7 +352,10 @@ public final class RunningProgram implements Guest {
         }
     }
 
-    /** Whether the program writes or ends within a second without any input, which shows that it has timers. */
+    /**
+     * Whether the program writes or ends within a second without any input, which shows that it has
+     * timers.
+     */
     public boolean actsByItself() {
         try {
             return process.waitFor(1, TimeUnit.SECONDS) || readMore() > 0;

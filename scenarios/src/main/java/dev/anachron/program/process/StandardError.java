@@ -10,7 +10,10 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the standard error of a process. It goes to a file, so that the process never waits for a reader. */
+/**
+ * Reads the standard error of a process. It goes to a file, so that the process never waits for a
+ * reader.
+ */
 final class StandardError implements AutoCloseable {
     private static final int BYTES_AT_ONCE = 1 << 20;
 
@@ -38,7 +41,10 @@ final class StandardError implements AutoCloseable {
         }
     }
 
-    /** The complete lines since the last call. If the program floods, only the last lines are returned. */
+    /**
+     * The complete lines since the last call. If the program floods, only the last lines are
+     * returned.
+     */
     List<String> newLines() {
         readFile();
         if (mailbox != null) {

@@ -17,7 +17,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Drives a process that works in steps: it gets its time with each input line, and ends its output with {@code @anachron step}. */
+/**
+ * Drives a process that works in steps: it gets its time with each input line, and ends its output
+ * with {@code @anachron step}.
+ */
 public final class SteppedProcess {
     /** Begins the last line of a step. A program whose code contains this text works in steps. */
     public static final String STEP = "@anachron step";

@@ -23,11 +23,15 @@ public final class Threads implements AutoCloseable {
     private static final Path PROC = Path.of("/proc");
 
     /**
-     * The last field of this file is the number of the process or thread that was started last on this machine.
+     * The last field of this file is the number of the process or thread that was started last on
+     * this machine.
      */
     private final FileChannel loadAverage = FileChannel.open(PROC.resolve("loadavg"));
 
-    /** The machine's newest pid at the last complete scan. While it is unchanged, no new thread can exist. */
+    /**
+     * The machine's newest pid at the last complete scan. While it is unchanged, no new thread can
+     * exist.
+     */
     private String lastPidAtScan = "";
 
     private final List<Watched> watched = new ArrayList<>();
@@ -62,7 +66,9 @@ public final class Threads implements AutoCloseable {
             return folder.startsWith(PROC.resolve(Long.toString(process)));
         }
 
-        /** Without CAP_SYS_PTRACE, root can open the file of another user's thread, but not read it. */
+        /**
+         * Without CAP_SYS_PTRACE, root can open the file of another user's thread, but not read it.
+         */
         private static @Nullable FileChannel opened(Path file) {
             try {
                 Files.readAllBytes(file);
@@ -113,7 +119,10 @@ public final class Threads implements AutoCloseable {
         }
     }
 
-    /** The threads of the program and of its child processes. One that is just being started can be missing. */
+    /**
+     * The threads of the program and of its child processes. One that is just being started can be
+     * missing.
+     */
     private List<Path> living() {
         List<Long> living = new ArrayList<>(List.of(program));
         List<Path> threads = living(living);
@@ -183,7 +192,10 @@ public final class Threads implements AutoCloseable {
             for (Watched thread : watched) {
                 thread.before = read(thread.schedule);
             }
-            if (!complete && !living().equals(watched.stream().map(thread -> thread.folder).toList())) {
+            if (!complete
+                    && !living().equals(watched.stream()
+                            .map(thread -> thread.folder)
+                            .toList())) {
                 return false;
             }
             for (Watched thread : watched) {
@@ -208,7 +220,10 @@ public final class Threads implements AutoCloseable {
         return line.substring(line.lastIndexOf(' '));
     }
 
-    /** Whether a thread sleeps. Its state can be S while it still runs, even for long on a busy machine, so its current system call is checked, too. */
+    /**
+     * Whether a thread sleeps. Its state can be S while it still runs, even for long on a busy
+     * machine, so its current system call is checked, too.
+     */
     private boolean isAsleep(Watched thread) throws IOException {
         String state = state(thread);
         return state.equals("S")

@@ -54,7 +54,9 @@ public final class VirtualClock {
         this.mailbox = new Mailbox(page.slice(MAILBOX_OFFSET, Mailbox.SIZE));
     }
 
-    /** Opens a file to read and write. The program can write to the folder, so no link is followed. */
+    /**
+     * Opens a file to read and write. The program can write to the folder, so no link is followed.
+     */
     private static FileChannel open(Path file, StandardOpenOption creation) throws IOException {
         return FileChannel.open(
                 file,
@@ -177,7 +179,10 @@ public final class VirtualClock {
         }
     }
 
-    /** Whether a program can load the library. The loader complains about a folder that is mounted noexec, and about another C library than glibc. */
+    /**
+     * Whether a program can load the library. The loader complains about a folder that is mounted
+     * noexec, and about another C library than glibc.
+     */
     private static boolean loads(Path library) throws IOException {
         ProcessBuilder trial = new ProcessBuilder("/bin/sh", "-c", ":").redirectErrorStream(true);
         preload(trial.environment(), library);

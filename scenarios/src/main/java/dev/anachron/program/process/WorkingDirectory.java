@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The files of the user's working directory at the start of a run, to notice those that a program leaves there. */
+/**
+ * The files of the user's working directory at the start of a run, to notice those that a program
+ * leaves there.
+ */
 public final class WorkingDirectory {
     private static final int FILES_AT_MOST = 5_000;
 

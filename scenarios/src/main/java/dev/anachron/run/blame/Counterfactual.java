@@ -154,8 +154,9 @@ public record Counterfactual(
     }
 
     /**
-     * If the promise breaks without any fault, too, but far less, another run must be about as bad as this one. Otherwise a
-     * partition that makes reads seconds old would be innocent, since replicas always lag a little.
+     * If the promise breaks without any fault, too, but far less, another run must be about as bad
+     * as this one. Otherwise a partition that makes reads seconds old would be innocent, since
+     * replicas always lag a little.
      */
     public Counterfactual ofTheSameExtent(Judged judged) {
         Measure extent = Measures.countOf(symptom.promise())
@@ -188,7 +189,9 @@ public record Counterfactual(
         return new Counterfactual(symptom, limit, asBad, other, proof, seed, events);
     }
 
-    /** Whether a number is further from what the limit allows than another one that breaks it, too. */
+    /**
+     * Whether a number is further from what the limit allows than another one that breaks it, too.
+     */
     private static boolean isFurther(Limit limit, double number, double other) {
         if (limit.kept().test(Double.NEGATIVE_INFINITY)) {
             return number > other;
@@ -207,7 +210,10 @@ public record Counterfactual(
         return new Counterfactual(symptom, limit, asBad, alike, proof, other, events);
     }
 
-    /** Demands that clients wait as long as before, or half a second, and for the same kind of reason. A run that merely ends too soon does not count. */
+    /**
+     * Demands that clients wait as long as before, or half a second, and for the same kind of
+     * reason. A run that merely ends too soon does not count.
+     */
     public Counterfactual ofTheSameKind(Judged judged) {
         Subject subject = symptom.promise();
         if (!subject.has(Trait.OF_WAITS) || !Waits.hasStory(subject, judged.dossier())) {
@@ -240,7 +246,10 @@ public record Counterfactual(
         /** The promise broke with another kind of evidence, or by far less. */
         OTHERWISE,
         KEPT,
-        /** A checker exceeded its budget, the run its events, a node failed, or the run ended too soon. */
+        /**
+         * A checker exceeded its budget, the run its events, a node failed, or the run ended too
+         * soon.
+         */
         UNDECIDED
     }
 
@@ -248,7 +257,9 @@ public record Counterfactual(
         return answer(setup, Recording::whole);
     }
 
-    /** Whether another set-up has the violation, and its story shows the same mechanism as this one. */
+    /**
+     * Whether another set-up has the violation, and its story shows the same mechanism as this one.
+     */
     public boolean isBrokenAsIn(List<Claim> story, Setup setup) {
         if (limit != null || mechanism(story).isEmpty()) {
             return answerFor(setup) == Answer.BROKEN;

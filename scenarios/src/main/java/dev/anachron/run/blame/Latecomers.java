@@ -44,7 +44,10 @@ final class Latecomers {
         return new Latecomers(run, endNanos, sent -> sent.from() + " " + sent.to()).find();
     }
 
-    /** The messages of {@link #befallen}, and also the messages on links that are slower than most others. */
+    /**
+     * The messages of {@link #befallen}, and also the messages on links that are slower than most
+     * others.
+     */
     static List<Latecomer> slow(Run run, long endNanos) {
         return new Latecomers(run, endNanos, sent -> "").find();
     }

@@ -128,7 +128,10 @@ final class MinimalFaultSets {
         return preventing;
     }
 
-    /** For a violation that also happens without any fault: each single fault whose removal from the full set makes the promise hold. */
+    /**
+     * For a violation that also happens without any fault: each single fault whose removal from the
+     * full set makes the promise hold.
+     */
     List<BitSet> prevented() {
         return all().stream()
                 .mapToObj(fault -> with(new BitSet(), fault))

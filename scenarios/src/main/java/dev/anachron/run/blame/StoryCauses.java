@@ -31,7 +31,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats a run without each fault or wrong clock, and without all, so that a story can say whether its violation would still have happened. */
+/**
+ * Repeats a run without each fault or wrong clock, and without all, so that a story can say whether
+ * its violation would still have happened.
+ */
 public final class StoryCauses {
     /** With more disturbances, or in longer runs, the further runs would take too long. */
     private static final int DISTURBANCES_AT_MOST = 16;
@@ -45,7 +48,10 @@ public final class StoryCauses {
         return of(judged, new Stories(judged).explained());
     }
 
-    /** Adds runs without some faults for each story, including the one that a generated answer sums up. */
+    /**
+     * Adds runs without some faults for each story, including the one that a generated answer sums
+     * up.
+     */
     public static Judged of(Judged judged, Scenario scenario) {
         Stream<Finding> summedUp = Stream.ofNullable(judged.selected())
                 .filter(_ -> scenario.told().answer().isEmpty());
@@ -98,7 +104,10 @@ public final class StoryCauses {
                 : finding.subject();
     }
 
-    /** The result for each finding without one disturbance, or with -1 without any; empty if that run does not end. */
+    /**
+     * The result for each finding without one disturbance, or with -1 without any; empty if that
+     * run does not end.
+     */
     private static Optional<List<Rerun>> rerunWithout(
             int omitted,
             Disturbed all,

@@ -33,7 +33,10 @@ public record Assessment(
         return new Dossier(run.history(), run.trace());
     }
 
-    /** The main failure; null for none. A storm counts whatever was promised, and comes first since it causes others. */
+    /**
+     * The main failure; null for none. A storm counts whatever was promised, and comes first since
+     * it causes others.
+     */
     @Nullable
     FailureSignature symptom() {
         Storm storm = run.trace().aftermath().storm();

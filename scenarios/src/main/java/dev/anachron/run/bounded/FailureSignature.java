@@ -131,8 +131,8 @@ public record FailureSignature(Kind kind, String subject, String line, Proof pro
     }
 
     /**
-     * Whether both are the same failure, perhaps with other values, times or clients. Java omits the stack trace of an exception
-     * that hot code throws often, so an unknown line is like any.
+     * Whether both are the same failure, perhaps with other values, times or clients. Java omits
+     * the stack trace of an exception that hot code throws often, so an unknown line is like any.
      */
     public boolean isLike(FailureSignature other) {
         return kind == other.kind

@@ -14,7 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
-/** Stops waiting for work that makes no progress, such as a run in which a handler never returns. */
+/**
+ * Stops waiting for work that makes no progress, such as a run in which a handler never returns.
+ */
 public final class Watchdog {
     public static final int PATIENCE_SECONDS = 15;
     public static final String STOOD_STILL = "virtual time has stood still for " + PATIENCE_SECONDS
@@ -29,7 +31,10 @@ public final class Watchdog {
         return over(PATIENCE_SECONDS, task);
     }
 
-    /** Watches a task with a patience of so many seconds on the {@link LimitClock}; empty if the task was given up. */
+    /**
+     * Watches a task with a patience of so many seconds on the {@link LimitClock}; empty if the
+     * task was given up.
+     */
     public static <T> Optional<T> over(int seconds, Function<LongConsumer, T> task) {
         AtomicLong aliveAtNanos = new AtomicLong(LimitClock.nanos());
         FutureTask<T> future = new FutureTask<>(

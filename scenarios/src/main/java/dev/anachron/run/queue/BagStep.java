@@ -52,8 +52,8 @@ record BagStep(
     }
 
     /**
-     * The steps of the operations that did not fail, in the order of their calls. A drain takes its items one by one, in any
-     * order, and then finds nothing.
+     * The steps of the operations that did not fail, in the order of their calls. A drain takes its
+     * items one by one, in any order, and then finds nothing.
      */
     static List<BagStep> of(List<Operation> operations) {
         List<List<Operation>> calls = calls(operations);

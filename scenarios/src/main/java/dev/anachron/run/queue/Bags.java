@@ -41,7 +41,10 @@ final class Bags {
         }
     }
 
-    /** The counts of one item, or of a whole queue. For a queue, {@code takesLeft} counts the empty answers still to come. */
+    /**
+     * The counts of one item, or of a whole queue. For a queue, {@code takesLeft} counts the empty
+     * answers still to come.
+     */
     private final class Stock {
         private final Count held = new Count();
         private final Count offered = new Count();
@@ -115,7 +118,9 @@ final class Bags {
                 : item.offered.value > 0 ? Fit.COSTLY : Fit.IMPOSSIBLE;
     }
 
-    /** Whether the dequeues on offer can take all items, and leave enough for the answers to come. */
+    /**
+     * Whether the dequeues on offer can take all items, and leave enough for the answers to come.
+     */
     private boolean canClear(Stock queue) {
         return queue.held.value <= queue.offered.value
                 && contents(queue).stream()

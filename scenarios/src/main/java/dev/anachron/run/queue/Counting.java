@@ -44,7 +44,10 @@ final class Counting {
         }
     }
 
-    /** How full the bag is: items that are certainly there, and spare items (see {@link Stay}) minus the dequeues of unknown outcome. */
+    /**
+     * How full the bag is: items that are certainly there, and spare items (see {@link Stay}) minus
+     * the dequeues of unknown outcome.
+     */
     private record Fill(long certain, long spare) {
         Fill plus(Fill other) {
             return new Fill(certain + other.certain, spare + other.spare);

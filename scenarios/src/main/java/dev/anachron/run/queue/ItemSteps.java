@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The steps that may have put an item in, and those that took it out, in the order of their calls. */
+/**
+ * The steps that may have put an item in, and those that took it out, in the order of their calls.
+ */
 record ItemSteps(List<BagStep> puts, List<BagStep> takes) {
     static final ItemSteps NONE = new ItemSteps(List.of(), List.of());
 

@@ -184,7 +184,10 @@ public final class UnorderedQueues {
                 words);
     }
 
-    /** The verdict on a model that holds; untested if no answer could be wrong. A drain of unknown outcome explains any empty answer. */
+    /**
+     * The verdict on a model that holds; untested if no answer could be wrong. A drain of unknown
+     * outcome explains any empty answer.
+     */
     private Verdict holds(String reason) {
         boolean excused =
                 steps.stream().anyMatch(step -> step.kind() == Kind.MAYBE_TAKE && step.takesAll());

@@ -13,10 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The lost writes of a run on real servers: those that the last leader lacks, and those that reads prove to be gone. */
+/**
+ * The lost writes of a run on real servers: those that the last leader lacks, and those that reads
+ * prove to be gone.
+ */
 record RealDurability(Verdict verdict, double lostWrites) {
 
-    /** @param lacking the acknowledged changes that the last leader lacks; empty if it could not be asked */
+    /**
+     * @param lacking the acknowledged changes that the last leader lacks; empty if it could not be
+     *     asked
+     */
     static RealDurability of(Run run, Optional<List<Operation>> lacking) {
         List<Operation> lost = new ArrayList<>(lacking.orElse(List.of()));
         String witness = lost.isEmpty()
@@ -25,7 +31,9 @@ record RealDurability(Verdict verdict, double lostWrites) {
         new ObservedLosses(new Dossier(run.history(), run.trace()), lost)
                 .lost()
                 .forEach(missing -> lost.add(missing.write()));
-        long acknowledged = run.history().operations().stream().filter(BindingWrites::isBinding).count();
+        long acknowledged = run.history().operations().stream()
+                .filter(BindingWrites::isBinding)
+                .count();
         if (!lost.isEmpty()) {
             Operation first = lost.getFirst();
             return new RealDurability(

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Runs set-ups on installed servers. The implementation needs their clients, so it is a module of its own. */
+/**
+ * Runs set-ups on installed servers. The implementation needs their clients, so it is a module of
+ * its own.
+ */
 public interface RealServers {
     /** The names of the systems, as scenarios write them. */
     List<String> systems();
@@ -20,7 +23,10 @@ public interface RealServers {
     /** Reports each part of a variant that has no real counterpart. */
     void check(Plan plan, Problems problems);
 
-    /** The name and version of a system's installed server. If there is none, the exception says how to install it. */
+    /**
+     * The name and version of a system's installed server. If there is none, the exception says how
+     * to install it.
+     */
     String version(String system) throws RealServersException;
 
     /** Starts servers, runs the set-up in real time, and ends them. */
@@ -30,7 +36,8 @@ public interface RealServers {
      * A variant to run.
      *
      * @param written the variant as its author wrote it
-     * @param leader the node that leads first in the simulation with this seed; the real leader gets its name
+     * @param leader the node that leads first in the simulation with this seed; the real leader
+     *     gets its name
      * @param electedNanos when the simulation elected it
      */
     record Plan(
@@ -40,7 +47,10 @@ public interface RealServers {
             long seed,
             NodeId leader,
             long electedNanos) {
-        /** Whether it is a script of transactions. Its clock stops during each statement, so that the order is as written. */
+        /**
+         * Whether it is a script of transactions. Its clock stops during each statement, so that
+         * the order is as written.
+         */
         public boolean isLockstep() {
             return setup.cluster().transactions()
                     && setup.clients().stream().allMatch(client -> client.workload() == null);
@@ -50,7 +60,8 @@ public interface RealServers {
     /**
      * A run on real servers.
      *
-     * @param lostWrites the acknowledged changes that the last leader lacks; empty if it could not be asked
+     * @param lostWrites the acknowledged changes that the last leader lacks; empty if it could not
+     *     be asked
      * @param errors how often the clients' library reported each error
      * @param logs the output of each server, by its name
      * @param lateNanos the longest time by which the machine delayed an event

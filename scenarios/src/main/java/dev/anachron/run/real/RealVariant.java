@@ -71,7 +71,10 @@ public record RealVariant(
         }
     }
 
-    /** Runs the variant on real servers. The seed decides only what clients ask, and what faults draw. */
+    /**
+     * Runs the variant on real servers. The seed decides only what clients ask, and what faults
+     * draw.
+     */
     public RealComparison.RealRun runReal(long seed, Runs.Maker maker)
             throws RealServersException, InterruptedException {
         Plan plan = simulate(seed, run -> plan(run, seed));

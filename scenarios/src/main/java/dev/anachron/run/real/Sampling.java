@@ -47,7 +47,10 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Extracts the verdicts and numbers by which real and simulated runs are compared, using only what clients saw and who led. */
+/**
+ * Extracts the verdicts and numbers by which real and simulated runs are compared, using only what
+ * clients saw and who led.
+ */
 final class Sampling {
     private static final double PERCENT = 100;
 
@@ -132,7 +135,10 @@ final class Sampling {
                 .toList();
     }
 
-    /** The verdicts and measures for the comparison: aborts count single attempts, and an untested durability is left out. */
+    /**
+     * The verdicts and measures for the comparison: aborts count single attempts, and an untested
+     * durability is left out.
+     */
     private Judged comparable() {
         List<Judged.Finding> findings = clientView.findings().stream()
                 .filter(finding ->
@@ -146,7 +152,10 @@ final class Sampling {
                 List.of());
     }
 
-    /** The run's sample. A script of transactions that ran one statement at a time (lockstep) gives outcomes, but no times. */
+    /**
+     * The run's sample. A script of transactions that ran one statement at a time (lockstep) gives
+     * outcomes, but no times.
+     */
     RunSample sample(boolean lockstep) {
         Map<Subject, Verdict.Status> verdicts = new LinkedHashMap<>();
         comparable()
@@ -170,8 +179,9 @@ final class Sampling {
     }
 
     private boolean faultMissed() {
-        long planned =
-                setup.faults().stream().filter(fault -> fault.fault().type() != FaultType.TIMEOUT).count();
+        long planned = setup.faults().stream()
+                .filter(fault -> fault.fault().type() != FaultType.TIMEOUT)
+                .count();
         return planned
                 > run.faults().stream()
                         .filter(fault -> fault.type() != FaultType.TIMEOUT
@@ -224,7 +234,10 @@ final class Sampling {
                 : Double.NaN;
     }
 
-    /** The moments of the faults. Early timeouts are left out, since they only choose the first leader. */
+    /**
+     * The moments of the faults. Early timeouts are left out, since they only choose the first
+     * leader.
+     */
     private LongStream faultsNanos() {
         return run.faults().stream()
                 .filter(fault -> fault.type() != FaultType.TIMEOUT)
@@ -244,10 +257,14 @@ final class Sampling {
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
-    /** The longest pause of writes. It counts from the first acknowledgement, since simulated nodes begin without a leader. */
+    /**
+     * The longest pause of writes. It counts from the first acknowledgement, since simulated nodes
+     * begin without a leader.
+     */
     private double writePauseMillis() {
-        List<Operation> changes =
-                run.history().operations().stream().filter(operation -> !operation.isRead()).toList();
+        List<Operation> changes = run.history().operations().stream()
+                .filter(operation -> !operation.isRead())
+                .toList();
         long[] ends = changes.stream()
                 .filter(Operation::ok)
                 .mapToLong(Operation::returnedNanos)
@@ -282,7 +299,8 @@ final class Sampling {
             List<Operation> within = ended.getOrDefault(i, List.of());
             double from = OverTime.seconds(windows.fromNanos(i));
             double to = OverTime.seconds(windows.toNanos(i));
-            long writes = within.stream().filter(operation -> !operation.isRead()).count();
+            long writes =
+                    within.stream().filter(operation -> !operation.isRead()).count();
             all.add(new RunSample.Window(
                     (from + to) / 2,
                     (double) writes / (to - from),
@@ -297,7 +315,9 @@ final class Sampling {
     }
 
     private static double stalePercent(List<ReadStaleness> reads) {
-        return PERCENT * (double) reads.stream().filter(ReadStaleness::stale).count() / reads.size();
+        return PERCENT
+                * (double) reads.stream().filter(ReadStaleness::stale).count()
+                / reads.size();
     }
 
     private static double medianMillis(Stream<Operation> operations) {

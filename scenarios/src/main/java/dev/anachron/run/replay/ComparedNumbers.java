@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds the result table that {@code run} prints for runs that are compared, with one row per run. */
+/**
+ * Builds the result table that {@code run} prints for runs that are compared, with one row per run.
+ */
 public final class ComparedNumbers {
     private ComparedNumbers() {}
 
@@ -37,7 +39,10 @@ public final class ComparedNumbers {
                 room);
     }
 
-    /** Repeats stored runs for their table. There is none if this program would not come to their results. */
+    /**
+     * Repeats stored runs for their table. There is none if this program would not come to their
+     * results.
+     */
     public static Optional<RunTable> ofStored(Map<String, Comparison.Side> sides, Room room)
             throws IOException {
         try (TraceStores stores = TraceStores.temporary()) {

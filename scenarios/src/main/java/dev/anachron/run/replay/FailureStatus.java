@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What became of the failures of a stored run: its violated promises, and its unmet expectations about numbers.
+ * What became of the failures of a stored run: its violated promises, and its unmet expectations
+ * about numbers.
  *
  * @param still the failures of both runs, with the main one first
  * @param gone the failures of the stored run only

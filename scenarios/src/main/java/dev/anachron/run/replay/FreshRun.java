@@ -38,8 +38,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs a scenario in a new Java process. Its locale, time zone, encoding and current folder are
- * unusual, to find programs that depend on them. For a user's protocol it also has other identity hash codes than this
- * process, and the opposite order of {@code Set.of}.
+ * unusual, to find programs that depend on them. For a user's protocol it also has other identity
+ * hash codes than this process, and the opposite order of {@code Set.of}.
  *
  * <p>The new process reads {@code scenario.yaml}. For each variant it writes a summary: the hash,
  * then the number of draws and the name of each random stream, and an empty line. Then it waits.
@@ -54,7 +54,10 @@ public final class FreshRun implements AutoCloseable {
     private static final String ARGUMENTS = "--";
     private static final String NUMBER_PROPERTY = "anachron.process";
 
-    /** Each new Java has the other order of {@code Set.of} by a chance of one half. After this many starts, any order is accepted. */
+    /**
+     * Each new Java has the other order of {@code Set.of} by a chance of one half. After this many
+     * starts, any order is accepted.
+     */
     private static final int STARTS_AT_MOST = 20;
 
     /** Loads the scenario's file. Tests can replace this to add a protocol. */
@@ -94,7 +97,10 @@ public final class FreshRun implements AutoCloseable {
         }
     }
 
-    /** The order in which {@code Set.of} iterates. Java chooses it at its start (java.util.ImmutableCollections, REVERSE). */
+    /**
+     * The order in which {@code Set.of} iterates. Java chooses it at its start
+     * (java.util.ImmutableCollections, REVERSE).
+     */
     private static String orderOfSets() {
         return Set.of(1, 2).toString();
     }

@@ -83,8 +83,8 @@ public final class Regression {
     }
 
     /**
-     * Compares a result with its repetition. Events are compared only if the stored trace can be read, since
-     * {@code result.json} and the scenario are enough for a replay.
+     * Compares a result with its repetition. Events are compared only if the stored trace can be
+     * read, since {@code result.json} and the scenario are enough for a replay.
      */
     public static List<VariantComparison> of(StoredResult result, List<Judged> repeated)
             throws DamagedResultException {
@@ -127,7 +127,10 @@ public final class Regression {
                 changedVerdicts(variant, now),
                 changedNumbers(stored, variant, now),
                 FailureStatus.of(variant, stored.unmet(variant), now),
-                new Vacuity(now).untested().stream().map(met -> met.expectation().text()).toList());
+                new Vacuity(now)
+                        .untested().stream()
+                                .map(met -> met.expectation().text())
+                                .toList());
     }
 
     /** The stored numbers that the new run does not give. */
@@ -150,7 +153,9 @@ public final class Regression {
                 changed.put(measure.key(), new Change(measure.key(), before, repeated, ""));
             }
         });
-        return changed.values().stream().filter(change -> !change.then().equals(change.now())).toList();
+        return changed.values().stream()
+                .filter(change -> !change.then().equals(change.now()))
+                .toList();
     }
 
     /** The changed verdicts. Checkers that did not exist then are left out. */

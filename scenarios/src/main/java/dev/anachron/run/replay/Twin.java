@@ -75,7 +75,10 @@ public record Twin(
         return TraceLines.shown(judged.trace());
     }
 
-    /** The measures that the variant has expectations about, if they have a value in at least one run. */
+    /**
+     * The measures that the variant has expectations about, if they have a value in at least one
+     * run.
+     */
     public List<Effect> effects() {
         List<Effect> effects = new ArrayList<>();
         for (Measured measured : first.measures()) {

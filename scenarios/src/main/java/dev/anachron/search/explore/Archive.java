@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Gives each distinct message and list of facts one shared object with a number, for the state search, and hashes the nodes' states. */
+/**
+ * Gives each distinct message and list of facts one shared object with a number, for the state
+ * search, and hashes the nodes' states.
+ */
 final class Archive {
     private final List<NodeId> parties;
     private final Contents contents = new Contents();

@@ -10,7 +10,10 @@ import dev.anachron.subject.Promise;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The steps by which the state search broke a promise. It words them as sentences, and writes a scenario that replays exactly these steps. */
+/**
+ * The steps by which the state search broke a promise. It words them as sentences, and writes a
+ * scenario that replays exactly these steps.
+ */
 public final class Counterexample {
     private final Promise promise;
     private final Frame frame;

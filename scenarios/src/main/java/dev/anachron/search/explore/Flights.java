@@ -10,7 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Records when each message was sent and arrived, and writes these latencies as YAML, so that a scenario can replay a counterexample. */
+/**
+ * Records when each message was sent and arrived, and writes these latencies as YAML, so that a
+ * scenario can replay a counterexample.
+ */
 final class Flights {
     private static final String NEVER = "never";
 

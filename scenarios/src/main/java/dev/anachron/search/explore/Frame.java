@@ -94,7 +94,10 @@ record Frame(
     }
 
     private static FaultKind kind(List<String> keys) {
-        return Faults.ALL.stream().filter(kind -> keys.contains(kind.name())).findFirst().orElseThrow();
+        return Faults.ALL.stream()
+                .filter(kind -> keys.contains(kind.name()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The set-up until this moment. */

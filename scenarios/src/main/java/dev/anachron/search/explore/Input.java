@@ -14,8 +14,8 @@ sealed interface Input {
     record Fired(Timer timer) implements Input {}
 
     /**
-     * The party crashes and starts again. The downtime needs no separate states: the party could only miss
-     * messages, which is the same as if they arrive later or never.
+     * The party crashes and starts again. The downtime needs no separate states: the party could
+     * only miss messages, which is the same as if they arrive later or never.
      */
     record Restarted() implements Input {}
 }

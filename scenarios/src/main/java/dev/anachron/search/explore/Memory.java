@@ -4,7 +4,10 @@ import dev.anachron.check.invariant.Guard.Breach;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the promise checks remember of all facts so far, such as past leaders. It is a part of each state of the search. */
+/**
+ * What the promise checks remember of all facts so far, such as past leaders. It is a part of each
+ * state of the search.
+ */
 final class Memory {
     final long code;
     /** The previous data; null before the first note. */

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the safety promises for the state search. It feeds each step's facts to a {@link Guard}, and caches the outcome as a {@link Memory}. */
+/**
+ * Checks the safety promises for the state search. It feeds each step's facts to a {@link Guard},
+ * and caches the outcome as a {@link Memory}.
+ */
 final class Promises {
     private final Archive archive;
     private final Map<Long, Memory> known = new HashMap<>();

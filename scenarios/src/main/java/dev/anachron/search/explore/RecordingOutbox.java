@@ -10,7 +10,10 @@ import dev.anachron.spi.Timer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects what a handler asks for in one step of the state search: messages, timers, saves and facts. */
+/**
+ * Collects what a handler asks for in one step of the state search: messages, timers, saves and
+ * facts.
+ */
 final class RecordingOutbox implements Outbox {
     /** A message with its receiver. */
     record Sent(NodeId to, Message message) {}

@@ -6,7 +6,10 @@ import dev.anachron.scenario.Setup;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The state space of a cluster: gives its first state, and lists each state's possible steps (a message arrives, a timer fires, a node restarts). */
+/**
+ * The state space of a cluster: gives its first state, and lists each state's possible steps (a
+ * message arrives, a timer fires, a node restarts).
+ */
 final class Space {
     private final List<Party> parties = new ArrayList<>();
     private final Archive archive;

@@ -4,7 +4,10 @@ import dev.anachron.base.RandomStream;
 
 import java.util.Arrays;
 
-/** One state of the search: each node's state, the messages under way, and what the promise checks remember. */
+/**
+ * One state of the search: each node's state, the messages under way, and what the promise checks
+ * remember.
+ */
 final class State {
     /** In the order of discovery, from 0. */
     final int number;
@@ -38,7 +41,10 @@ final class State {
         this.code = code;
     }
 
-    /** The hash of the state after a step, without creating that state. {@code taken} is the index of the consumed message, or -1. */
+    /**
+     * The hash of the state after a step, without creating that state. {@code taken} is the index
+     * of the consumed message, or -1.
+     */
     long codeAfter(int taken, Transition step, Memory remembered) {
         long after = code + step.code + remembered.code - memory.code;
         return taken >= 0

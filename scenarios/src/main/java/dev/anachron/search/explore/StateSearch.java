@@ -9,7 +9,10 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The model checker's main loop: examines states breadth or depth first, until all are known, a promise is broken, or a limit is reached. */
+/**
+ * The model checker's main loop: examines states breadth or depth first, until all are known, a
+ * promise is broken, or a limit is reached.
+ */
 final class StateSearch implements Space.Visitor {
     private static final int PROGRESS_EVERY = 1 << 14;
 
@@ -19,7 +22,10 @@ final class StateSearch implements Space.Visitor {
     private final State start;
     private final Seen seen = new Seen();
     private final Deque<State> queue = new ArrayDeque<>();
-    /** Whether a known state is examined again if fewer steps lead to it, which matters only if steps are limited. */
+    /**
+     * Whether a known state is examined again if fewer steps lead to it, which matters only if
+     * steps are limited.
+     */
     private final boolean revisits;
 
     private long steps;

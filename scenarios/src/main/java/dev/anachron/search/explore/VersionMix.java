@@ -27,7 +27,10 @@ public record VersionMix(String version, List<NodeId> upgraded, List<NodeId> bef
         before = List.copyOf(before);
     }
 
-    /** Every mix of versions that a scenario's upgrades and rollbacks pass through; empty without upgrades, or if one names roles instead of nodes. */
+    /**
+     * Every mix of versions that a scenario's upgrades and rollbacks pass through; empty without
+     * upgrades, or if one names roles instead of nodes.
+     */
     public static List<VersionMix> of(String yaml) {
         Setup setup = Frame.setup(Frame.scenario(yaml, ""));
         List<NodeId> nodes = setup.cluster().nodes();

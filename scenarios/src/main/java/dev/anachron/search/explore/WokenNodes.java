@@ -38,7 +38,10 @@ final class WokenNodes {
         this.searchNanos = searchNanos;
     }
 
-    /** Takes the next event of the run; returns whether it is an input of a woken node, or follows from one. */
+    /**
+     * Takes the next event of the run; returns whether it is an input of a woken node, or follows
+     * from one.
+     */
     boolean skips(TraceEvent event) {
         return switch (event) {
             case ProcessChanged changed
@@ -71,7 +74,10 @@ final class WokenNodes {
         };
     }
 
-    /** Faults that freeze the woken nodes' clocks in a counterexample's scenario, so that overdue timers fire only if a step says so. */
+    /**
+     * Faults that freeze the woken nodes' clocks in a counterexample's scenario, so that overdue
+     * timers fire only if a step says so.
+     */
     List<String> faults() {
         return woken.entrySet().stream()
                 .map(node -> "{ at: " + Quantities.durationText(node.getValue()) + ", clock: { on: "

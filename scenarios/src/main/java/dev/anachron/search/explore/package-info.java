@@ -8,11 +8,11 @@
  * only a few references. Different orders of independent steps lead to the same state, which is
  * examined once.
  *
- * <p>Losses and downtime need no steps of their own, since a message that is never delivered has the same effect.
- * Clocks stay at zero, so promises about time need ordinary runs.
+ * <p>Losses and downtime need no steps of their own, since a message that is never delivered has
+ * the same effect. Clocks stay at zero, so promises about time need ordinary runs.
  *
- * <p>States are compared by reading the nodes' fields through reflection. Two states that differ only by swapping nodes
- * count as different, since protocols keep nodes in ordered lists.
+ * <p>States are compared by reading the nodes' fields through reflection. Two states that differ
+ * only by swapping nodes count as different, since protocols keep nodes in ordered lists.
  *
  * <p>Rejected: letting a protocol's author list the fields to compare, since states that differ
  * only in a forgotten field would be skipped.

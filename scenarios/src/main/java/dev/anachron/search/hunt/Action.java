@@ -13,10 +13,15 @@ import dev.anachron.load.yaml.Tree;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Draws one fault of a {@link FaultPattern}. Its kind, form and victim's role are drawn once; its nodes and length again for each strike. */
+/**
+ * Draws one fault of a {@link FaultPattern}. Its kind, form and victim's role are drawn once; its
+ * nodes and length again for each strike.
+ */
 final class Action {
 
-    /** The least common multiple of 1 to 8, so that its remainders are even and mostly independent. */
+    /**
+     * The least common multiple of 1 to 8, so that its remainders are even and mostly independent.
+     */
     private static final int FORMS = 840;
 
     private final Configuration configuration;
@@ -25,13 +30,19 @@ final class Action {
     private final RandomFaultKind kind;
     private final Victim victim;
 
-    /** A random number whose remainders choose the details of the fault: {@code form % 7} picks one of seven shapes of a partition, for example. */
+    /**
+     * A random number whose remainders choose the details of the fault: {@code form % 7} picks one
+     * of seven shapes of a partition, for example.
+     */
     private final int form;
 
     /** The type of the messages that the fault concerns; null for all. */
     private final @Nullable String type;
 
-    /** Whether the fault concerns all messages between its target and the other nodes, which takes two faults. */
+    /**
+     * Whether the fault concerns all messages between its target and the other nodes, which takes
+     * two faults.
+     */
     private final boolean bothWays;
 
     private final long scaleNanos;
@@ -230,7 +241,9 @@ final class Action {
         };
     }
 
-    /** The messages from the target or to it, between it and nodes or any party; or all messages. */
+    /**
+     * The messages from the target or to it, between it and nodes or any party; or all messages.
+     */
     private Tree.Mapping messages(String target, String other) {
         return switch (form % 6) {
             case 0 -> TREES.map("type", type, "from", target, "to", "all");

@@ -22,7 +22,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Observes a run without faults (a calm run) before a hunt, to learn the cluster's timeouts, its message types and what its clients send. */
+/**
+ * Observes a run without faults (a calm run) before a hunt, to learn the cluster's timeouts, its
+ * message types and what its clients send.
+ */
 final class Calibration implements Observer {
     private static final long RUN_AT_MOST_NANOS = SimTime.seconds(300);
     private static final int MESSAGES_AT_MOST = 10_000;
@@ -122,8 +125,8 @@ final class Calibration implements Observer {
     }
 
     /**
-     * The usual delay of each kind of timer, and the durations that the scenario sets; the longest last. If nodes set no
-     * timer, the defaults of durations count, too.
+     * The usual delay of each kind of timer, and the durations that the scenario sets; the longest
+     * last. If nodes set no timer, the defaults of durations count, too.
      */
     List<Long> timeoutsNanos(Setup.Cluster cluster, List<String> written) {
         List<Long> timers =

@@ -81,7 +81,9 @@ final class ClusterState {
         replica.lastEpoch = entry.epoch();
     }
 
-    /** Takes a message for a node that notes nothing; returns whether the state may have changed. */
+    /**
+     * Takes a message for a node that notes nothing; returns whether the state may have changed.
+     */
     boolean received(NodeId party, Message message) {
         int index = ids.indexOf(party);
         if (index >= 0) {

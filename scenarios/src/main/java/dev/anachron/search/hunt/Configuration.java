@@ -40,7 +40,10 @@ record Configuration(
         boolean finalReads,
         boolean damagesDisks) {
 
-    /** The share of configurations whose clients retry as written, since the hunt's retries can hide a lost request. */
+    /**
+     * The share of configurations whose clients retry as written, since the hunt's retries can hide
+     * a lost request.
+     */
     private static final double WRITTEN_RETRIES = 0.15;
 
     static Configuration draw(HuntedScenario hunted, RandomStream random) {
@@ -109,7 +112,10 @@ record Configuration(
                         && hunted.scope.faults().contains(RandomFaultKind.DISK));
     }
 
-    /** Draws the promises to test. Unless the user names faults, it prefers those that tolerate few failures, since more promises are judged then. */
+    /**
+     * Draws the promises to test. Unless the user names faults, it prefers those that tolerate few
+     * failures, since more promises are judged then.
+     */
     private static Obligation obligation(HuntedScenario hunted, Setup calm, RandomStream random) {
         List<Obligation> obligations = hunted.requiredPromises.obligations(calm);
         if (obligations.isEmpty()) {

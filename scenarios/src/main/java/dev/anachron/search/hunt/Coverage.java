@@ -10,7 +10,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers which cluster states the runs of a hunt's round have reached, and how, so that the hunt can continue from rare ones. */
+/**
+ * Remembers which cluster states the runs of a hunt's round have reached, and how, so that the hunt
+ * can continue from rare ones.
+ */
 final class Coverage {
 
     /** The number of random states among which the rarest is chosen. */

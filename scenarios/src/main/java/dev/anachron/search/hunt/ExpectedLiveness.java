@@ -8,7 +8,10 @@ import dev.anachron.spi.Liveness;
 
 import java.util.Comparator;
 
-/** When a hunt may expect a set-up to keep answering, by what its protocol states and what its clients do. */
+/**
+ * When a hunt may expect a set-up to keep answering, by what its protocol states and what its
+ * clients do.
+ */
 final class ExpectedLiveness {
     private ExpectedLiveness() {}
 

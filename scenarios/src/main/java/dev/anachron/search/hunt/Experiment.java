@@ -27,19 +27,27 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
     private static final int KEYS_AT_MOST = 4;
 
     Experiment {
-        faults = faults.stream().sorted(Comparator.comparingLong(RandomFault::atNanos)).toList();
+        faults = faults.stream()
+                .sorted(Comparator.comparingLong(RandomFault::atNanos))
+                .toList();
     }
 
     static long drawSeed(RandomStream random) {
         return random.between(1, 999_999);
     }
 
-    /** The length of the run, which is enough for faults that strike late, and for the quiet time after them. */
+    /**
+     * The length of the run, which is enough for faults that strike late, and for the quiet time
+     * after them.
+     */
     long durationNanos(HuntedScenario hunted) {
         return endNanos + hunted.aftermathNanos();
     }
 
-    /** This experiment without the kind of faults that the scenario's system refuses, if that makes it valid. */
+    /**
+     * This experiment without the kind of faults that the scenario's system refuses, if that makes
+     * it valid.
+     */
     Experiment accepted(HuntedScenario hunted) {
         if (!hunted.hasRefusals || draft(hunted).setup().isPresent()) {
             return this;
@@ -55,7 +63,10 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
 
     private Experiment without(RandomFaultKind kind) {
         return new Experiment(
-                configuration, seed, faults.stream().filter(fault -> fault.kind() != kind).toList(), endNanos);
+                configuration,
+                seed,
+                faults.stream().filter(fault -> fault.kind() != kind).toList(),
+                endNanos);
     }
 
     /** The experiment as a scenario. */
@@ -85,6 +96,8 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
         }
         return faults.isEmpty()
                 ? draft
-                : draft.with("faults", TREES.of(faults.stream().map(RandomFault::tree).toList()));
+                : draft.with(
+                        "faults",
+                        TREES.of(faults.stream().map(RandomFault::tree).toList()));
     }
 }

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a hunt's experiments into set-ups. It caches parsed configurations and faults, since most are shared with earlier experiments. */
+/**
+ * Turns a hunt's experiments into set-ups. It caches parsed configurations and faults, since most
+ * are shared with earlier experiments.
+ */
 final class ExperimentReader {
     /** Later than any fault. */
     private static final String LONG_ENOUGH = "1000h";

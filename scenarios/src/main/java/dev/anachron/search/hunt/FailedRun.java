@@ -28,7 +28,10 @@ public record FailedRun(
         Set<FailureMode> suffered)
         implements Serializable {
 
-    /** Failure modes that reach other code than late and lost messages do, and so distinguish causes. */
+    /**
+     * Failure modes that reach other code than late and lost messages do, and so distinguish
+     * causes.
+     */
     private static final Set<FailureMode> TELLING =
             Set.of(FailureMode.CRASH, FailureMode.RECONFIGURATION);
 
@@ -48,7 +51,10 @@ public record FailedRun(
                 smallest.setup().map(SetupFailures::modes).orElse(suffered));
     }
 
-    /** Whether this failure adds nothing to the other: both may have one cause, and neither their faults nor their logs distinguish them. */
+    /**
+     * Whether this failure adds nothing to the other: both may have one cause, and neither their
+     * faults nor their logs distinguish them.
+     */
     public boolean repeats(FailedRun other) {
         return sharesCauseWith(other)
                 && (symptom.kind() == FailureSignature.Kind.EXCEPTION
@@ -64,8 +70,8 @@ public record FailedRun(
     }
 
     /**
-     * Whether two failures may have the same cause. Two exceptions must come from the same line. Other failures must share a
-     * broken promise, since one mistake usually breaks several.
+     * Whether two failures may have the same cause. Two exceptions must come from the same line.
+     * Other failures must share a broken promise, since one mistake usually breaks several.
      */
     public boolean sharesCauseWith(FailedRun other) {
         boolean exceptions = symptom.kind() == FailureSignature.Kind.EXCEPTION

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Draws one to three faults for a hunt that strike together, again and again: at random moments, or at a certain kind of event. */
+/**
+ * Draws one to three faults for a hunt that strike together, again and again: at random moments, or
+ * at a certain kind of event.
+ */
 final class FaultPattern {
 
     private final Configuration configuration;
@@ -20,7 +23,9 @@ final class FaultPattern {
     /** The event; null for random moments. */
     private final Tree.@Nullable Mapping event;
 
-    /** Whether the pattern strikes at each of the next events, and not at events that are far apart. */
+    /**
+     * Whether the pattern strikes at each of the next events, and not at events that are far apart.
+     */
     private final boolean inARow;
 
     /** The longest time from the event to the faults. */
@@ -46,7 +51,10 @@ final class FaultPattern {
         }
     }
 
-    /** Draws a triggering event; null if none is known. It prefers facts, which say more about a cluster than messages do. */
+    /**
+     * Draws a triggering event; null if none is known. It prefers facts, which say more about a
+     * cluster than messages do.
+     */
     private Tree.@Nullable Mapping event() {
         if (!vocabulary.cues().isEmpty() && (vocabulary.types().isEmpty() || random.chance(0.7))) {
             return TREES.map("event", random.pick(vocabulary.cues()).text());

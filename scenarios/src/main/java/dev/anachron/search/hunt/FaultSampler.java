@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Draws the faults of experiments. An experiment has few {@link FaultPattern}s and repeats them, since a mistake that needs the same
- * coincidence twice hardly shows among faults of all kinds (Groce and others, "Swarm Testing", ISSTA 2012).
+ * Draws the faults of experiments. An experiment has few {@link FaultPattern}s and repeats them,
+ * since a mistake that needs the same coincidence twice hardly shows among faults of all kinds
+ * (Groce and others, "Swarm Testing", ISSTA 2012).
  */
 record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomStream random) {
 
@@ -43,7 +44,10 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
                 Math.max(2 * scales.timeoutNanos(), scales.gapNanos() * random.between(5, 20)));
     }
 
-    /** An experiment that is the same as another one up to a moment, and has other faults from then on. */
+    /**
+     * An experiment that is the same as another one up to a moment, and has other faults from then
+     * on.
+     */
     Experiment continued(Experiment parent, long fromNanos) {
         List<RandomFault> before = parent.faults().stream()
                 .filter(strike -> strike.atNanos() <= fromNanos && !strike.forGood())
@@ -56,7 +60,10 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         return drawn(parent.seed(), before, laterNanos, scales.gapNanos() * random.between(2, 10));
     }
 
-    /** An experiment with the faults of another one up to a moment, and other chances. Triggers find similar moments in it. */
+    /**
+     * An experiment with the faults of another one up to a moment, and other chances. Triggers find
+     * similar moments in it.
+     */
     Experiment reseeded(Experiment parent, long untilNanos) {
         Experiment continued = continued(parent, untilNanos);
         return new Experiment(
@@ -89,7 +96,10 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         return new Experiment(configuration, seed, faults, endNanos);
     }
 
-    /** Mild faults of all links that last as long as the others strike, so that they coincide with each of them. */
+    /**
+     * Mild faults of all links that last as long as the others strike, so that they coincide with
+     * each of them.
+     */
     private List<RandomFault> background(long fromNanos, long spanNanos) {
         TimeScales scales = configuration.scales();
         long atNanos = scales.moment(fromNanos);
@@ -116,7 +126,10 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         return strikes;
     }
 
-    /** Replays old messages to a node at its election, candidacy or restart, when they resemble new answers. */
+    /**
+     * Replays old messages to a node at its election, candidacy or restart, when they resemble new
+     * answers.
+     */
     private List<RandomFault> replays(long endNanos) {
         List<Cue> beginnings = Stream.of(Cue.CANDIDACY, Cue.ELECTION, Cue.RESTART)
                 .filter(vocabulary.cues()::contains)
@@ -142,7 +155,10 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         return List.copyOf(strikes);
     }
 
-    /** Keeps the first few of a kind. Each fault that duplicates or replays messages also copies the copies of the others. */
+    /**
+     * Keeps the first few of a kind. Each fault that duplicates or replays messages also copies the
+     * copies of the others.
+     */
     static void limit(List<RandomFault> faults, RandomFaultKind kind) {
         List<RandomFault> surplus = faults.stream()
                 .filter(strike -> strike.kind() == kind)
@@ -151,7 +167,10 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         surplus.forEach(strike -> faults.remove(faults.lastIndexOf(strike)));
     }
 
-    /** Faults that never end, on as many nodes as the cluster can spare (TigerBeetle, "Simulation Testing For Liveness", 2023). */
+    /**
+     * Faults that never end, on as many nodes as the cluster can spare (TigerBeetle, "Simulation
+     * Testing For Liveness", 2023).
+     */
     private List<RandomFault> permanentFaults(long fromNanos, long untilNanos) {
         List<RandomFaultKind> kinds = Stream.of(
                         RandomFaultKind.CRASH, RandomFaultKind.PAUSE, RandomFaultKind.PARTITION)
@@ -181,7 +200,10 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         return strikes;
     }
 
-    /** The partition that isolates a node. It is cut off from the clients, too, or it could keep them from reaching the other nodes. */
+    /**
+     * The partition that isolates a node. It is cut off from the clients, too, or it could keep
+     * them from reaching the other nodes.
+     */
     private Object isolation(String victim, boolean partial) {
         List<String> rest = configuration.calm().clients().isEmpty()
                 ? List.of(Targets.OTHERS)

@@ -31,17 +31,26 @@ final class FaultsByRound {
     private final List<String> types;
     private final Cue beginning;
 
-    /** Whether rounds leave clients the time to find each leader, so that requests wait at an old one. */
+    /**
+     * Whether rounds leave clients the time to find each leader, so that requests wait at an old
+     * one.
+     */
     private final boolean isSlow;
 
-    /** The faults that end a round, those that begin the next one, and others. An experiment uses only some of each. */
+    /**
+     * The faults that end a round, those that begin the next one, and others. An experiment uses
+     * only some of each.
+     */
     private final List<RandomFaultKind> endings;
 
     private final List<RandomFaultKind> successions;
     private final List<RandomFaultKind> extras;
     private final List<Action> actions = new ArrayList<>();
 
-    /** The nodes in a random order. The first two take turns, so that a node meets the messages of its own earlier round. */
+    /**
+     * The nodes in a random order. The first two take turns, so that a node meets the messages of
+     * its own earlier round.
+     */
     private final List<String> rivals;
 
     private final List<RandomFault> faults = new ArrayList<>();

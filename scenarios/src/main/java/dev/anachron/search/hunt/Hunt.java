@@ -72,7 +72,8 @@ public final class Hunt {
      * The result of a hunt.
      *
      * @param failedRuns the first run for each cause
-     * @param lookalikes runs that may share a cause with one of those, but do not {@linkplain FailedRun#repeats repeat} it
+     * @param lookalikes runs that may share a cause with one of those, but do not
+     *     {@linkplain FailedRun#repeats repeat} it
      * @param doubts why the runs prove too little if there is no finding
      */
     public record Result(
@@ -96,7 +97,10 @@ public final class Hunt {
         this.hunted = new HuntedScenario(written, scope);
     }
 
-    /** The promises of the protocol that are not judged, since the scenario does not meet their preconditions. Isolation levels are left out. */
+    /**
+     * The promises of the protocol that are not judged, since the scenario does not meet their
+     * preconditions. Isolation levels are left out.
+     */
     public List<String> unpromised() {
         List<Promise> judged = hunted.requiredPromises.obligations(hunted.calm).stream()
                 .flatMap(obligation -> obligation.promises().stream())
@@ -113,7 +117,10 @@ public final class Hunt {
                 .toList();
     }
 
-    /** The promises that are judged only because the user names them, although the protocol states others. */
+    /**
+     * The promises that are judged only because the user names them, although the protocol states
+     * others.
+     */
     public List<String> unstated() {
         List<Obligation> obligations = hunted.requiredPromises.obligations(hunted.calm);
         List<Promise> stated = obligations.stream()
@@ -254,14 +261,20 @@ public final class Hunt {
         return smallest(failedRun, Integer.MAX_VALUE, jobs, watcher);
     }
 
-    /** The smallest scenario with the symptom of a failed run, with a limit on the runs for shrinking, and on those for rounding. */
+    /**
+     * The smallest scenario with the symptom of a failed run, with a limit on the runs for
+     * shrinking, and on those for rounding.
+     */
     public EditableScenario smallest(
             FailedRun failedRun, int runs, int jobs, Shrink.Watcher watcher) {
         return new Reduction(hunted, failedRun.symptom(), written.rewritten(failedRun.yaml()))
                 .smallest(runs, jobs, watcher);
     }
 
-    /** Runs the smallest scenario of a failed run for its story and its page; empty if the simulation cannot go on in it. */
+    /**
+     * Runs the smallest scenario of a failed run for its story and its page; empty if the
+     * simulation cannot go on in it.
+     */
     public Optional<Specimen> told(
             FailedRun failedRun, EditableScenario smallest, TraceStores stores)
             throws InvalidScenarioException {

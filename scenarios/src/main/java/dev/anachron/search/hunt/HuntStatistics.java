@@ -23,7 +23,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Counts what the runs of a hunt have tried: faults, tested promises and states. If nothing fails, it says why the runs may prove too little. */
+/**
+ * Counts what the runs of a hunt have tried: faults, tested promises and states. If nothing fails,
+ * it says why the runs may prove too little.
+ */
 public final class HuntStatistics implements Serializable {
 
     private static final long serialVersionUID = 1L;
@@ -127,7 +130,10 @@ public final class HuntStatistics implements Serializable {
         return runs;
     }
 
-    /** The runs that were too long, too hard for a checker, or ended by an exception that is not judged. */
+    /**
+     * The runs that were too long, too hard for a checker, or ended by an exception that is not
+     * judged.
+     */
     public long undecided() {
         return undecided;
     }

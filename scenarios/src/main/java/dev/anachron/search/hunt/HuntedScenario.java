@@ -81,7 +81,10 @@ final class HuntedScenario {
 
     private static final int QUIET_TIMEOUTS = 30;
 
-    /** The set-up as written, if it ends with final reads; otherwise null. Experiments keep its wait and its time for the reads. */
+    /**
+     * The set-up as written, if it ends with final reads; otherwise null. Experiments keep its wait
+     * and its time for the reads.
+     */
     private final @Nullable Setup withFinalReads;
 
     final Scope scope;
@@ -114,10 +117,16 @@ final class HuntedScenario {
 
     final List<RandomFaultKind> kinds;
 
-    /** Whether the protocol itself states all promises that are judged. Otherwise they may rely on more of the scenario. */
+    /**
+     * Whether the protocol itself states all promises that are judged. Otherwise they may rely on
+     * more of the scenario.
+     */
     final boolean stated;
 
-    /** Whether the scenario's system refuses some scenarios, which only reading the whole of each shows. */
+    /**
+     * Whether the scenario's system refuses some scenarios, which only reading the whole of each
+     * shows.
+     */
     final boolean hasRefusals;
 
     /** The scenario with some number of nodes. */
@@ -205,7 +214,10 @@ final class HuntedScenario {
         }
     }
 
-    /** The promises that the user or the scenario names, also those expected to fail. Refuses unknown names. */
+    /**
+     * The promises that the user or the scenario names, also those expected to fail. Refuses
+     * unknown names.
+     */
     private List<Promise> namedPromises(List<Expectation> expected) {
         List<Promise> known = Checkers.all().stream()
                 .map(Checker::promise)
@@ -247,7 +259,10 @@ final class HuntedScenario {
                 : named;
     }
 
-    /** The bounds on numbers to hunt for. Unless the user names some, only bounds of 0 in a scenario without faults count, since faults exceed most others. */
+    /**
+     * The bounds on numbers to hunt for. Unless the user names some, only bounds of 0 in a scenario
+     * without faults count, since faults exceed most others.
+     */
     private List<Expectation> limits(List<Expectation> expected, boolean withoutFaults) {
         return expected.stream()
                 .filter(expectation -> Limits.exceeded(expectation).isPresent())
@@ -259,7 +274,10 @@ final class HuntedScenario {
                 .toList();
     }
 
-    /** The experiment with the scenario's final reads after a healing at this moment; empty if the scenario has none. */
+    /**
+     * The experiment with the scenario's final reads after a healing at this moment; empty if the
+     * scenario has none.
+     */
     Optional<EditableScenario> withFinalReads(EditableScenario experiment, long healNanos) {
         return Optional.ofNullable(withFinalReads).map(setup -> {
             Setup.FinalReads reads = setup.finalReads();
@@ -285,12 +303,17 @@ final class HuntedScenario {
         return Times.rounded(QUIET_TIMEOUTS * longestTimeoutNanos());
     }
 
-    /** The time that a run may need after its faults: for those that strike late, and to recover. */
+    /**
+     * The time that a run may need after its faults: for those that strike late, and to recover.
+     */
     long aftermathNanos() {
         return 3 * quietNanos() + SimTime.seconds(3);
     }
 
-    /** The commands whose kinds must be served again. Clients with sessions may wait by design, as a second candidate does. */
+    /**
+     * The commands whose kinds must be served again. Clients with sessions may wait by design, as a
+     * second candidate does.
+     */
     List<Command> demanded() {
         if (!scope.judges(Promise.LIVENESS)) {
             return List.of();
@@ -361,7 +384,10 @@ final class HuntedScenario {
                         .toList()));
     }
 
-    /** Whether other cluster sizes may be tried. Node names, shards, regions, settings that count nodes, a pair, or unstated promises fix the size. */
+    /**
+     * Whether other cluster sizes may be tried. Node names, shards, regions, settings that count
+     * nodes, a pair, or unstated promises fix the size.
+     */
     private boolean mayResize() {
         Cluster cluster = calm.cluster();
         boolean countsNodes = cluster.protocol().settings().stream()
@@ -390,10 +416,13 @@ final class HuntedScenario {
         List<Setting> settings = calm.cluster().protocol().settings();
         SortedMap<String, List<String>> values = new TreeMap<>();
         scope.varied().forEach((name, given) -> {
-            Setting setting = settings.stream().filter(candidate -> candidate.name().equals(name)).findFirst()
+            Setting setting = settings.stream()
+                    .filter(candidate -> candidate.name().equals(name))
+                    .findFirst()
                     .orElseThrow(() -> new UnhuntableException("'" + name
                             + "' is no setting of the protocol"
-                            + Nearest.expectation(name, settings.stream().map(Setting::name).toList())));
+                            + Nearest.expectation(
+                                    name, settings.stream().map(Setting::name).toList())));
             List<String> choices = !given.isEmpty()
                     ? given
                     : setting.kind() == Setting.Kind.FLAG
@@ -411,7 +440,10 @@ final class HuntedScenario {
         return values;
     }
 
-    /** The usable other values of the protocol's free settings; none if numbers are bounded, since bounds are meant for the written settings. */
+    /**
+     * The usable other values of the protocol's free settings; none if numbers are bounded, since
+     * bounds are meant for the written settings.
+     */
     private SortedMap<String, List<String>> thresholds() {
         SortedMap<String, List<String>> free = new TreeMap<>();
         if (scope.keeps(Scope.Part.THRESHOLDS) || !limits.isEmpty()) {
@@ -434,7 +466,10 @@ final class HuntedScenario {
         return free;
     }
 
-    /** Whether a node obeys this instruction of an operator. A leader is asked when it handles an instruction, so the run goes on for a while after it. */
+    /**
+     * Whether a node obeys this instruction of an operator. A leader is asked when it handles an
+     * instruction, so the run goes on for a while after it.
+     */
     private boolean heeds(Function<String, Fault> instruction) {
         long atNanos = 4 * longestTimeoutNanos();
         List<PlannedFault> instructions = calm.cluster().nodes().stream()
@@ -464,7 +499,10 @@ final class HuntedScenario {
         }
     }
 
-    /** The kinds of faults to draw. Leader transfers and membership changes are included only if a node obeys them in a calm run. */
+    /**
+     * The kinds of faults to draw. Leader transfers and membership changes are included only if a
+     * node obeys them in a calm run.
+     */
     private List<RandomFaultKind> kinds() {
         boolean transfers = heeds(node -> new Transfer(List.of(node)));
         boolean removes = heeds(node -> new Membership(List.of(), List.of(node)));

@@ -28,7 +28,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides during a hunt's run whether the cluster stalls: after the last fault, reads and changes must succeed again, and nodes catch up. */
+/**
+ * Decides during a hunt's run whether the cluster stalls: after the last fault, reads and changes
+ * must succeed again, and nodes catch up.
+ */
 final class LivenessWatch {
 
     /** A stall needs this many failed attempts, since fewer may all fail by chance. */
@@ -48,7 +51,9 @@ final class LivenessWatch {
 
     private long backOffNanos;
 
-    /** The longest timeout of the clients that count. A request that a fault hit may wait that long. */
+    /**
+     * The longest timeout of the clients that count. A request that a fault hit may wait that long.
+     */
     private final long timeoutNanos;
 
     /** The numbers of the faults that never end. */
@@ -127,12 +132,18 @@ final class LivenessWatch {
                 .reduce(0, Math::max);
     }
 
-    /** The time in which one client fails often enough for a stall, with its reads or with its changes. */
+    /**
+     * The time in which one client fails often enough for a stall, with its reads or with its
+     * changes.
+     */
     static long attemptsNanos(Setup setup) {
         return 2 * ATTEMPTS * Math.min(timeoutNanos(setup), SimTime.seconds(60));
     }
 
-    /** Whether a client keeps asking, can find a leader, and has the time to ask every node if it asks again at all. */
+    /**
+     * Whether a client keeps asking, can find a leader, and has the time to ask every node if it
+     * asks again at all.
+     */
     @SuppressWarnings("ReferenceEquality") // the very same object is meant
     private static boolean isPatient(ClientPlan client, Setup setup) {
         Cluster cluster = setup.cluster();
@@ -173,7 +184,10 @@ final class LivenessWatch {
         }
     }
 
-    /** Extends the wait while duplicated messages fill a queue. Without duplicates, a queue that never drains is the protocol's mistake. */
+    /**
+     * Extends the wait while duplicated messages fill a queue. Without duplicates, a queue that
+     * never drains is the protocol's mistake.
+     */
     void dequeued(long atNanos, long arrivedNanos) {
         if (duplicates && arrivedNanos <= Math.max(faultNanos, drainedNanos)) {
             drainedNanos = Math.max(drainedNanos, atNanos);
@@ -190,7 +204,10 @@ final class LivenessWatch {
         entries.processChanged(node, change);
     }
 
-    /** A node has set a longer timer than usual. The cluster then gets more time to recover, since faults may have caused the back-off. */
+    /**
+     * A node has set a longer timer than usual. The cluster then gets more time to recover, since
+     * faults may have caused the back-off.
+     */
     void backedOff(long delayNanos) {
         backOffNanos = Math.max(backOffNanos, delayNanos);
     }
@@ -199,7 +216,10 @@ final class LivenessWatch {
         return quietNanos;
     }
 
-    /** The set-up in which clients stop at the end of this run, and after a rest slowly repeat their last requests of each kind. */
+    /**
+     * The set-up in which clients stop at the end of this run, and after a rest slowly repeat their
+     * last requests of each kind.
+     */
     Setup rested(Setup setup, Run run, long restNanos) {
         long backNanos = run.simulatedNanos() + restNanos;
         List<ScriptStep> script = new ArrayList<>();
@@ -230,7 +250,10 @@ final class LivenessWatch {
                 setup.faults());
     }
 
-    /** Whether a run that has not served may end. Clients with long timeouts need more time for their attempts. */
+    /**
+     * Whether a run that has not served may end. Clients with long timeouts need more time for
+     * their attempts.
+     */
     boolean hasWaitedEnough(long nowNanos) {
         return isOverdue(nowNanos)
                 && (kinds.stream().anyMatch(Kind::hasFailed)
@@ -286,7 +309,9 @@ final class LivenessWatch {
         return behind() == null;
     }
 
-    /** A node that has applied nothing of what was new after the last fault; null if there is none. */
+    /**
+     * A node that has applied nothing of what was new after the last fault; null if there is none.
+     */
     private AppliedEntries.@Nullable Behind behind() {
         AppliedEntries.Behind behind = entries.behind();
         return behind == null || entries.firstNanos(behind.entry() - 1) > faultNanos

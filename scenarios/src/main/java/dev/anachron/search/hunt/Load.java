@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Rewrites a scenario's clients for a hunt: their number, rate, retries, operations and nodes are drawn, and their consistency levels stay. */
+/**
+ * Rewrites a scenario's clients for a hunt: their number, rate, retries, operations and nodes are
+ * drawn, and their consistency levels stay.
+ */
 final class Load {
 
     /** The least number of clients: two that contend, and one that observes. */
@@ -37,7 +40,10 @@ final class Load {
 
     private Load() {}
 
-    /** The scenario with a few clients that all keep asking. A change that the scenario cannot take is left out. */
+    /**
+     * The scenario with a few clients that all keep asking. A change that the scenario cannot take
+     * is left out.
+     */
     static EditableScenario prepared(EditableScenario written, Scope scope) {
         EditableScenario draft = written;
         for (int i = 1; i <= written.size("clients"); i++) {
@@ -201,7 +207,10 @@ final class Load {
                         Digits.text(Math.max(0.01, perSecond), perSecond < 3 ? 2 : 0) + "/s"));
     }
 
-    /** Sets a client's retry time and timeout. One that never retried still does not, since the protocol may rely on that. */
+    /**
+     * Sets a client's retry time and timeout. One that never retried still does not, since the
+     * protocol may rely on that.
+     */
     private static Tree.Mapping retrying(
             Tree.Mapping client, ClientPlan plan, long retryNanos, long timeoutNanos) {
         // An explicit 'retry' would let it repeat changes, too.
@@ -217,7 +226,10 @@ final class Load {
                 .with(TREES.entry("timeout", Quantities.durationText(timeoutNanos)));
     }
 
-    /** Sets a client's share of reads, and perhaps a single key. One that only reads or only writes stays so. */
+    /**
+     * Sets a client's share of reads, and perhaps a single key. One that only reads or only writes
+     * stays so.
+     */
     private static Tree.Mapping withWorkload(
             Tree.Mapping client, ClientPlan plan, String reads, boolean oneKey) {
         Settings given = plan.workloadSettings();
@@ -250,7 +262,10 @@ final class Load {
                 "workload", TREES.map(workload, settings.with(TREES.entry(name, value)))));
     }
 
-    /** Sets whom a client asks. If every node takes writes, each client gets another order of nodes, or all would ask the first. */
+    /**
+     * Sets whom a client asks. If every node takes writes, each client gets another order of nodes,
+     * or all would ask the first.
+     */
     private static Tree.Mapping routed(
             Tree.Mapping client, Cluster cluster, int index, boolean roams) {
         Tree.Mapping routed = roams && client.find("routing") == null
@@ -266,7 +281,10 @@ final class Load {
         return routed.with(TREES.entry("sees", nodes));
     }
 
-    /** The scenario with clients that stop at a moment, and later read each of these objects at each node that they see. */
+    /**
+     * The scenario with clients that stop at a moment, and later read each of these objects at each
+     * node that they see.
+     */
     static EditableScenario withFinalReads(
             EditableScenario frame,
             Setup calm,

@@ -29,10 +29,16 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Observes one run of a hunt: checks safety promises and recovery, records coverage, and ends the run at a violation or once it has recovered. */
+/**
+ * Observes one run of a hunt: checks safety promises and recovery, records coverage, and ends the
+ * run at a violation or once it has recovered.
+ */
 final class Monitor implements Observer {
 
-    /** Nodes that apply this many entries in a row without a client's command are not working off a backlog. */
+    /**
+     * Nodes that apply this many entries in a row without a client's command are not working off a
+     * backlog.
+     */
     private static final int EMPTY_ENTRIES_AT_MOST = 300;
 
     final LivenessWatch recovery;
@@ -69,7 +75,10 @@ final class Monitor implements Observer {
     /** The end of a time without requests; 0 if there is none. */
     long restEndsNanos;
 
-    /** The last moment before that end at which a node stored or committed something for clients, or answered a client. */
+    /**
+     * The last moment before that end at which a node stored or committed something for clients, or
+     * answered a client.
+     */
     long workedNanos;
 
     Monitor(

@@ -35,7 +35,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one set-up of a hunt and decides whether it failed: by a broken promise or rule, an exception, a storm or a stall. The overseer gets each event. */
+/**
+ * Runs one set-up of a hunt and decides whether it failed: by a broken promise or rule, an
+ * exception, a storm or a stall. The overseer gets each event.
+ */
 record Oracle(HuntedScenario hunted, LongConsumer overseer, boolean endsAtBrokenRule) {
 
     /** A usual run has a few thousand events. */
@@ -44,12 +47,18 @@ record Oracle(HuntedScenario hunted, LongConsumer overseer, boolean endsAtBroken
     /** For a busy cluster, so that neither a stall nor a storm is excused by its events. */
     private static final RunLimits EXTENDED_LIMITS = RunLimits.ofEvents(2_000_000);
 
-    /** Nodes that are still busy after this many times the time to recover are not working off a backlog. */
+    /**
+     * Nodes that are still busy after this many times the time to recover are not working off a
+     * backlog.
+     */
     private static final int RESTS_AT_MOST = 256;
 
     private static final Verdict KEPT = Verdict.valid("It was watched during the run.");
 
-    /** The steps of a checker's search. A harder history is left undecided, since other runs use the time better. */
+    /**
+     * The steps of a checker's search. A harder history is left undecided, since other runs use the
+     * time better.
+     */
     private static final long STEPS_AT_MOST = 50_000;
 
     private static final Map<Promise, Checker> CHECKERS = Checkers.all().stream()
@@ -65,7 +74,8 @@ record Oracle(HuntedScenario hunted, LongConsumer overseer, boolean endsAtBroken
     /**
      * Runs a set-up until something goes wrong.
      *
-     * @param coverage takes the states of a new run, which ends when the cluster has recovered; null for a run of full length
+     * @param coverage takes the states of a new run, which ends when the cluster has recovered;
+     *     null for a run of full length
      */
     RunResult judge(Setup setup, long seed, @Nullable Coverage coverage) {
         long leastNanos = coverage == null ? setup.durationNanos() : 0;
@@ -178,8 +188,9 @@ record Oracle(HuntedScenario hunted, LongConsumer overseer, boolean endsAtBroken
     }
 
     /**
-     * Tells a stall from an overload, in which a correct cluster answers too late. The run goes on without requests until the
-     * nodes have worked off their backlog. If they then serve a few slow ones, they had only been overloaded.
+     * Tells a stall from an overload, in which a correct cluster answers too late. The run goes on
+     * without requests until the nodes have worked off their backlog. If they then serve a few slow
+     * ones, they had only been overloaded.
      */
     private boolean staysStalled(Setup setup, Run run, LivenessWatch stalled) {
         long quietNanos = stalled.quietNanos();
@@ -225,7 +236,10 @@ record Oracle(HuntedScenario hunted, LongConsumer overseer, boolean endsAtBroken
         return verdicts;
     }
 
-    /** The verdicts that the monitor cannot give. Those that follow from linearizability are not searched for. */
+    /**
+     * The verdicts that the monitor cannot give. Those that follow from linearizability are not
+     * searched for.
+     */
     private Map<Subject, Verdict> verdicts(List<Promise> promises, Dossier run, Monitor monitor) {
         List<Checker> checkers = checkers(promises.stream()
                 .filter(promise -> !Guard.PROMISES.contains(promise))
@@ -238,10 +252,15 @@ record Oracle(HuntedScenario hunted, LongConsumer overseer, boolean endsAtBroken
     }
 
     private static List<Checker> checkers(List<Promise> promises) {
-        return promises.stream().map(promise -> Objects.requireNonNull(CHECKERS.get(promise))).toList();
+        return promises.stream()
+                .map(promise -> Objects.requireNonNull(CHECKERS.get(promise)))
+                .toList();
     }
 
-    /** Whether all is healed, and the last reads come late enough. The checker allows a second, and long timeouts need more. */
+    /**
+     * Whether all is healed, and the last reads come late enough. The checker allows a second, and
+     * long timeouts need more.
+     */
     private boolean hasSettled(Dossier run, LivenessWatch recovery) {
         long lastNanos = run.history().operations().stream()
                 .filter(operation -> !operation.isRead())

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/** Operations that a hunt tries in place of plain writes, which hide mistakes: a write that takes effect twice mostly looks right. */
+/**
+ * Operations that a hunt tries in place of plain writes, which hide mistakes: a write that takes
+ * effect twice mostly looks right.
+ */
 public enum OtherOperation {
     ADD(Command.Add.class),
     CAS(Command.CompareAndSet.class),
@@ -65,7 +68,10 @@ public enum OtherOperation {
                 .toList();
     }
 
-    /** Few protocols say what they serve, so contending clients try this operation in a run without faults. */
+    /**
+     * Few protocols say what they serve, so contending clients try this operation in a run without
+     * faults.
+     */
     private boolean works(HuntedScenario hunted, LongConsumer overseer) {
         long timeoutNanos = hunted.longestTimeoutNanos();
         Setup setup = Load.contending(hunted, this)

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Shrinks a hunt's failed run to a small scenario with the same symptom, and runs that scenario for its story. */
+/**
+ * Shrinks a hunt's failed run to a small scenario with the same symptom, and runs that scenario for
+ * its story.
+ */
 record Reduction(HuntedScenario hunted, FailureSignature symptom, EditableScenario draft) {
 
     private static final int RUNS = 4_000;
@@ -101,7 +104,10 @@ record Reduction(HuntedScenario hunted, FailureSignature symptom, EditableScenar
         return plain.keys("cluster.settings").isEmpty() ? plain.without("cluster.settings") : plain;
     }
 
-    /** Lets exceptions crash their node if one would abort the scenario. The hunt stops a run at its symptom, and so misses later ones. */
+    /**
+     * Lets exceptions crash their node if one would abort the scenario. The hunt stops a run at its
+     * symptom, and so misses later ones.
+     */
     private static EditableScenario runnable(EditableScenario smallest) {
         try {
             Simulation.of(smallest.setup().orElseThrow(), smallest.seed())
@@ -127,7 +133,10 @@ record Reduction(HuntedScenario hunted, FailureSignature symptom, EditableScenar
         return setup.with(List.of());
     }
 
-    /** A smaller scenario keeps the protocol's settings, gets no other kind of fault, and leaves no other node broken. */
+    /**
+     * A smaller scenario keeps the protocol's settings, gets no other kind of fault, and leaves no
+     * other node broken.
+     */
     private boolean isFair(Setup setup, Setup original) {
         List<FaultType> kinds = original.faults().stream()
                 .map(planned -> planned.fault().type())
@@ -150,7 +159,10 @@ record Reduction(HuntedScenario hunted, FailureSignature symptom, EditableScenar
                                         || forGood.contains(planned.fault())));
     }
 
-    /** Shrinking keeps the user's sizes. For a bound on a number it keeps three nodes, since one fault stops any smaller cluster. */
+    /**
+     * Shrinking keeps the user's sizes. For a bound on a number it keeps three nodes, since one
+     * fault stops any smaller cluster.
+     */
     private boolean hasFairSize(Setup setup, Setup original) {
         int nodes = setup.cluster().nodes().size();
         int before = original.cluster().nodes().size();
@@ -172,7 +184,10 @@ record Reduction(HuntedScenario hunted, FailureSignature symptom, EditableScenar
         };
     }
 
-    /** Runs a stall as an outage, which has a story. If only reads or only changes fail, there is no outage, and the reason is shown instead. */
+    /**
+     * Runs a stall as an outage, which has a story. If only reads or only changes fail, there is no
+     * outage, and the reason is shown instead.
+     */
     private Specimen stall(TraceStores stores) throws InvalidScenarioException {
         EditableScenario outage = expectingStall(draft, Measures.OUTAGE, hunted);
         if (!Limits.brokenIn(Specimen.of(outage, stores).judged()).isEmpty()) {

@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Decides which promises a hunt demands of a set-up: those of its protocol whose preconditions it meets, and those that the user names. */
+/**
+ * Decides which promises a hunt demands of a set-up: those of its protocol whose preconditions it
+ * meets, and those that the user names.
+ */
 final class RequiredPromises {
 
     /** The promises that do not depend on what clients read. */
@@ -54,7 +57,8 @@ final class RequiredPromises {
     private final List<Command> commands;
 
     /**
-     * Promises with the failures despite which they must hold; for example, linearizability despite crashes and lost messages.
+     * Promises with the failures despite which they must hold; for example, linearizability despite
+     * crashes and lost messages.
      *
      * @param traitors how many nodes of a shard may lie
      * @param stated whether the protocol itself states these promises
@@ -80,7 +84,10 @@ final class RequiredPromises {
                 .equals(obligations(setup));
     }
 
-    /** The obligations that apply to the cluster and the clients of a set-up, whatever its faults are. */
+    /**
+     * The obligations that apply to the cluster and the clients of a set-up, whatever its faults
+     * are.
+     */
     List<Obligation> obligations(Setup setup) {
         Cluster cluster = setup.cluster();
         List<Obligation> obligations = new ArrayList<>();
@@ -108,7 +115,10 @@ final class RequiredPromises {
                 .toList();
     }
 
-    /** The promises that the user names, or the usual ones if neither the user nor the protocol names any. */
+    /**
+     * The promises that the user names, or the usual ones if neither the user nor the protocol
+     * names any.
+     */
     private Obligation unstatedObligation(Setup setup, List<Obligation> stated) {
         Cluster cluster = setup.cluster();
         boolean noneNamed = named.isEmpty() && cluster.protocol().promises().isEmpty();
@@ -136,7 +146,10 @@ final class RequiredPromises {
         return setup.usesLogs() ? USUAL_FOR_LOGS : USUAL;
     }
 
-    /** Whether a client answers from its own writes, or demands less than a session needs. No protocol vouches for its reads. */
+    /**
+     * Whether a client answers from its own writes, or demands less than a session needs. No
+     * protocol vouches for its reads.
+     */
     private static boolean weakensReads(ClientPlan client) {
         SessionRules rules = client.settings().rules();
         return rules.optimisticNanos() > 0
@@ -176,7 +189,10 @@ final class RequiredPromises {
                         + Nearest.expectation(key, Subject.keys(List.of(Promise.values())))));
     }
 
-    /** Whether every shard and version meets the preconditions, with this many lying nodes and this delay of messages. */
+    /**
+     * Whether every shard and version meets the preconditions, with this many lying nodes and this
+     * delay of messages.
+     */
     private boolean meetsPreconditions(
             KeptPromises kept, Setup setup, int traitors, long delayNanos) {
         if (kept.preconditions().isEmpty()) {

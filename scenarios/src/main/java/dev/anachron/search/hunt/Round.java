@@ -4,8 +4,8 @@ import java.io.Serializable;
 import java.util.List;
 
 /**
- * Some runs of a hunt that learn from each other and from no others. So rounds can run anywhere and in any order, and a search
- * that has gone astray begins again.
+ * Some runs of a hunt that learn from each other and from no others. So rounds can run anywhere and
+ * in any order, and a search that has gone astray begins again.
  *
  * @param first the number of runs in the rounds before it
  * @param nanos the real time after which it ends early
@@ -17,7 +17,10 @@ public record Round(long seed, long index, long first, long runs, long nanos)
     private static final List<Long> RUNS =
             List.of(50L, 50L, 100L, 100L, 200L, 200L, 400L, 400L, 500L, 500L, 500L, 1_000L);
 
-    /** The round with this index, from 0, in a hunt of this many runs. It has no runs if the hunt is over by then. */
+    /**
+     * The round with this index, from 0, in a hunt of this many runs. It has no runs if the hunt is
+     * over by then.
+     */
     static Round of(long seed, long index, long allRuns, long nanos) {
         int last = RUNS.size() - 1;
         long first = RUNS.stream()

@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoundRunner {
 
-    /** The first runs are all fresh: most states are still new then, so rare ones cannot be recognized. */
+    /**
+     * The first runs are all fresh: most states are still new then, so rare ones cannot be
+     * recognized.
+     */
     private static final int FRESH_RUNS = 20;
 
     /** After a broken rule, a round goes on for this many runs to break a promise. */

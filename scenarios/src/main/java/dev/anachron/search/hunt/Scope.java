@@ -14,9 +14,11 @@ import java.util.TreeMap;
  *
  * @param faults the kinds of faults to use
  * @param nodes the sizes of the cluster to try
- * @param promises the only promises to judge, by the names of checkers, {@link #LIVENESS} or measures that the scenario limits
+ * @param promises the only promises to judge, by the names of checkers, {@link #LIVENESS} or
+ *     measures that the scenario limits
  * @param kept the parts of the scenario that stay as they are written
- * @param varied settings of the protocol that may change, each with its values; without values for all choices of a flag or a word
+ * @param varied settings of the protocol that may change, each with its values; without values for
+ *     all choices of a flag or a word
  * @param all whether the hunt goes on after its first finding
  */
 public record Scope(

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Finds the failures to which a set-up exposes its protocol: their kinds, the lying nodes and the slowest messages. */
+/**
+ * Finds the failures to which a set-up exposes its protocol: their kinds, the lying nodes and the
+ * slowest messages.
+ */
 final class SetupFailures {
     private static final int SAMPLES = 200;
 
@@ -46,7 +49,10 @@ final class SetupFailures {
         return modes;
     }
 
-    /** The number of lying nodes. A hunt names each of them, so the targets of its faults can be counted. */
+    /**
+     * The number of lying nodes. A hunt names each of them, so the targets of its faults can be
+     * counted.
+     */
     static long traitors(Setup setup) {
         return setup.faults().stream()
                 .flatMap(planned -> planned.fault() instanceof Byzantine traitor

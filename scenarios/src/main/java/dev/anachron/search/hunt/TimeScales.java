@@ -20,7 +20,9 @@ record TimeScales(long timeoutNanos, long latencyNanos, long gapNanos) {
         long longest = hunted.longestTimeoutNanos();
         long timeout = random.chance(0.8) ? longest : random.pick(hunted.timeoutsNanos);
         // A much shorter timer would make the experiment dense with faults and operations.
-        long shortest = hunted.timeoutsNanos.stream().filter(nanos -> nanos >= longest / 30).findFirst()
+        long shortest = hunted.timeoutsNanos.stream()
+                .filter(nanos -> nanos >= longest / 30)
+                .findFirst()
                 .orElseThrow();
         long latency =
                 Times.rounded(Math.min(shortest / 5, timeout / random.pick(List.of(100, 50, 25))));
@@ -39,7 +41,10 @@ record TimeScales(long timeoutNanos, long latencyNanos, long gapNanos) {
                 2 * timeoutNanos));
     }
 
-    /** A latency for the network. It stays well below a duration, since a correct cluster might not serve otherwise. */
+    /**
+     * A latency for the network. It stays well below a duration, since a correct cluster might not
+     * serve otherwise.
+     */
     Tree latency(long belowNanos, RandomStream random) {
         long nanos = Math.min(latencyNanos, belowNanos / 5);
         return switch (random.nextInt(3)) {
@@ -53,7 +58,9 @@ record TimeScales(long timeoutNanos, long latencyNanos, long gapNanos) {
         };
     }
 
-    /** A moment, cut to whole milliseconds if the network takes one, and otherwise to microseconds. */
+    /**
+     * A moment, cut to whole milliseconds if the network takes one, and otherwise to microseconds.
+     */
     long moment(long nanos) {
         return nanos - nanos % (latencyNanos >= SimTime.MILLI ? SimTime.MILLI : SimTime.MICRO);
     }

@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the kinds of events (cues) and message types that a hunt's runs have shown. Drawn faults wait only for these, since others may never come. */
+/**
+ * Collects the kinds of events (cues) and message types that a hunt's runs have shown. Drawn faults
+ * wait only for these, since others may never come.
+ */
 final class Vocabulary {
 
     /** The types that a scenario may name; empty for all. */
@@ -29,8 +32,10 @@ final class Vocabulary {
 
     Vocabulary(Protocol protocol) {
         List<String> ofNodes = MessageTypes.ofNodes(protocol);
-        this.declared =
-                ofNodes.isEmpty() ? ofNodes : Stream.concat(ofNodes.stream(), MessageTypes.OF_CLIENTS.stream()).toList();
+        this.declared = ofNodes.isEmpty()
+                ? ofNodes
+                : Stream.concat(ofNodes.stream(), MessageTypes.OF_CLIENTS.stream())
+                        .toList();
     }
 
     /** A copy, which grows by itself. */

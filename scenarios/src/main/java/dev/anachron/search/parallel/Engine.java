@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machines that execute the runs of a sweep or a hunt. All engines give the same files, since an engine
- * only returns the results of runs; the sweep decides their order and when to stop.
+ * The machines that execute the runs of a sweep or a hunt. All engines give the same files, since
+ * an engine only returns the results of runs; the sweep decides their order and when to stop.
  * {@link java.util.ServiceLoader} finds engines of other modules.
  */
 public interface Engine {

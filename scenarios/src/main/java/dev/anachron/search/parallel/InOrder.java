@@ -45,7 +45,9 @@ public final class InOrder<T, R> {
         /** The time on the {@link LimitClock} that a task may take. */
         long patienceNanos();
 
-        /** Whether a task has made progress since this was last asked. Then it gets that time again. */
+        /**
+         * Whether a task has made progress since this was last asked. Then it gets that time again.
+         */
         default boolean progresses(T task) {
             return false;
         }

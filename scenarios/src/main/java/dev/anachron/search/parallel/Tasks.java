@@ -20,7 +20,10 @@ public interface Tasks<T, R> extends InOrder.Work<T, R> {
         Tasks<T, R> open();
     }
 
-    /** The results of some tasks. They run one after the other on a thread of their own. One that hangs is given up, and the others continue. */
+    /**
+     * The results of some tasks. They run one after the other on a thread of their own. One that
+     * hangs is given up, and the others continue.
+     */
     default List<R> inTurn(List<T> tasks) throws InterruptedException {
         List<R> all = new ArrayList<>();
         new InOrder<T, R>(1, index -> tasks.get((int) index), this)

@@ -1,4 +1,6 @@
-/** Spreads the runs of a search over processors or machines, and keeps the order of their results. */
+/**
+ * Spreads the runs of a search over processors or machines, and keeps the order of their results.
+ */
 @NullMarked
 package dev.anachron.search.parallel;
 

@@ -252,7 +252,10 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
         return new Candidate(frame.rewritten(yaml), asking, through);
     }
 
-    /** This candidate, and if that differs, one with at most this many replicas, and with quorums of at most their majority. */
+    /**
+     * This candidate, and if that differs, one with at most this many replicas, and with quorums of
+     * at most their majority.
+     */
     List<Candidate> alsoWithMajorities(int nodes) {
         EditableScenario smaller = frame;
         for (String key : List.of("replicas", "read-quorum", "write-quorum")) {
@@ -290,7 +293,10 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
                 .toList();
     }
 
-    /** The end of what can be shortened. The wait for final reads cannot, since any store is stale without it. */
+    /**
+     * The end of what can be shortened. The wait for final reads cannot, since any store is stale
+     * without it.
+     */
     static long endNanos(Setup setup) {
         return Math.min(setup.durationNanos(), setup.finalReads().healNanos());
     }
@@ -321,6 +327,10 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
             }
         }
         return new Candidate(
-                moved, steps.stream().map(step -> step.at(to.applyAsLong(step.atNanos()))).toList(), through);
+                moved,
+                steps.stream()
+                        .map(step -> step.at(to.applyAsLong(step.atNanos())))
+                        .toList(),
+                through);
     }
 }

@@ -15,7 +15,9 @@ record Rounding(Trying trying) {
 
     void run() {
         // This saves a try for each event of a long script.
-        trying.adoptFirstFailing(UNITS_NANOS.stream().map(unit -> moved(moment -> moment + Math.floorMod(-moment, unit))).toList());
+        trying.adoptFirstFailing(UNITS_NANOS.stream()
+                .map(unit -> moved(moment -> moment + Math.floorMod(-moment, unit)))
+                .toList());
         for (long at : trying.smallest().moments(trying.setup())) {
             trying.adoptFirstFailing(UNITS_NANOS.stream()
                     .filter(unit -> at % unit != 0)
@@ -28,7 +30,8 @@ record Rounding(Trying trying) {
 
     private Candidate moved(LongUnaryOperator to) {
         Candidate moved = trying.smallest().moved(trying.setup(), to);
-        return moved.with(
-                moved.steps().stream().sorted(Comparator.comparingLong(Setup.ScriptStep::atNanos)).toList());
+        return moved.with(moved.steps().stream()
+                .sorted(Comparator.comparingLong(Setup.ScriptStep::atNanos))
+                .toList());
     }
 }

@@ -38,7 +38,9 @@ final class Scripting {
     private static final List<String> WORKLOAD_KEYS =
             List.of("workload", "rate", "arrivals", "waits", "from", "until", "think");
 
-    /** The scripts that are tried keep every 1024th further connection, then every 256th, and so on. */
+    /**
+     * The scripts that are tried keep every 1024th further connection, then every 256th, and so on.
+     */
     private static final List<Integer> STRIDES = List.of(1024, 256, 64, 16, 8, 4, 2, 1);
 
     /** The number of other seeds that are tried if a script changes the course of chance. */
@@ -141,7 +143,10 @@ final class Scripting {
         return steps;
     }
 
-    /** The operations that the verdicts on the expected promises name. Without further connections they are not needed. */
+    /**
+     * The operations that the verdicts on the expected promises name. Without further connections
+     * they are not needed.
+     */
     private List<Operation> proof(Run run) {
         if (run.history().operations().stream()
                 .noneMatch(operation -> operation.client().isConnection())) {
@@ -163,7 +168,10 @@ final class Scripting {
                 .toList();
     }
 
-    /** Who sends an operation in the script. One of the proof moves to the client itself, and swaps with those that overlap it there. */
+    /**
+     * Who sends an operation in the script. One of the proof moves to the client itself, and swaps
+     * with those that overlap it there.
+     */
     private static NodeId sender(Operation operation, List<Operation> proof) {
         return proof.contains(operation)
                 ? operation.client().owner()

@@ -87,7 +87,10 @@ public final class Shrink {
         return usable ? new Shrunk(longer.yaml(), shrunk.runs(), shrunk.complete()) : shrunk;
     }
 
-    /** Ends the faults where the run ended, and adds a second, so that with a remedy the last request can still be answered. */
+    /**
+     * Ends the faults where the run ended, and adds a second, so that with a remedy the last
+     * request can still be answered.
+     */
     private static EditableScenario withAftermath(EditableScenario smallest) {
         Setup setup = smallest.setup().orElseThrow();
         if (setup.script().isEmpty() || setup.endsWithReads() || Candidate.hasWorkloads(setup)) {
@@ -184,7 +187,10 @@ public final class Shrink {
                 .orElse("{ " + promise.key() + ": violated }");
     }
 
-    /** The story of a violation in a run with few events. Without a conclusion that explains it, the verdict follows. */
+    /**
+     * The story of a violation in a run with few events. Without a conclusion that explains it, the
+     * verdict follows.
+     */
     public static String story(Judged judged, Finding finding) {
         List<Claim> claims = new Stories(judged).claims(finding);
         boolean unexplained = claims.stream()

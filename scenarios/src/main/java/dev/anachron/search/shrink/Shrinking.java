@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * failure-inducing input", 2002; Misherghi and Su, "HDD: hierarchical delta debugging", 2006).
  *
  * <p>Workloads give many opportunities for the violation, so nodes, clients and faults are removed
- * first. Then a script replaces the workloads, and single steps are removed, and single statements of transactions.
+ * first. Then a script replaces the workloads, and single steps are removed, and single statements
+ * of transactions.
  */
 record Shrinking(Trying trying) {
 
@@ -41,7 +42,10 @@ record Shrinking(Trying trying) {
     /** The number of other seeds that are tried after the removal of a step. */
     private static final int SEEDS = 12;
 
-    /** The number of seeds that are tried after the removal of all but the last steps, which gains more. */
+    /**
+     * The number of seeds that are tried after the removal of all but the last steps, which gains
+     * more.
+     */
     private static final int SEEDS_FOR_TAILS = 60;
 
     /** Up to this number, steps are only removed one by one, which keeps the seed more often. */
@@ -50,7 +54,10 @@ record Shrinking(Trying trying) {
     private static final List<String> LATENCIES = List.of("1ms", "2ms", "5ms", "10ms");
     private static final List<String> LEVELS = List.of("eventual", "strong", "one", "all");
 
-    /** Far-off values for flags, counts, durations and shares. Each setting accepts only those of its kind. */
+    /**
+     * Far-off values for flags, counts, durations and shares. Each setting accepts only those of
+     * its kind.
+     */
     private static final List<String> EXTREMES =
             List.of("true", "false", "1", "2", "3", "1ms", "60s", "50%");
 
@@ -92,7 +99,10 @@ record Shrinking(Trying trying) {
 
     // Whole parts
 
-    /** Makes as many clients as possible wait for each answer, since such a client needs no copies of itself in a script. */
+    /**
+     * Makes as many clients as possible wait for each answer, since such a client needs no copies
+     * of itself in a script.
+     */
     private void closeClients() {
         if (!hasOpenClient()) {
             return;
@@ -152,12 +162,18 @@ record Shrinking(Trying trying) {
         trying.removeUnneeded(
                 clients,
                 kept -> current.with(frame -> keeping(frame, clients, kept))
-                        .with(current.steps().stream().filter(step -> kept.contains(step.client().name())).toList()));
+                        .with(current.steps().stream()
+                                .filter(step -> kept.contains(step.client().name()))
+                                .toList()));
     }
 
-    /** Removes nodes. A smaller cluster may need smaller quorums, so each subset is also tried with majorities. */
+    /**
+     * Removes nodes. A smaller cluster may need smaller quorums, so each subset is also tried with
+     * majorities.
+     */
     private void removeNodes() {
-        List<String> nodes = trying.setup().cluster().nodes().stream().map(NodeId::name).toList();
+        List<String> nodes =
+                trying.setup().cluster().nodes().stream().map(NodeId::name).toList();
         Candidate current = smallest().with("cluster.nodes", nodes.toString());
         if (nodes.size() > FEW_NODES) {
             trying.removeUnneeded(
@@ -212,8 +228,9 @@ record Shrinking(Trying trying) {
         List<ScriptStep> steps = current.steps();
         trying.removeUnneeded(
                 steps.stream().filter(step -> step.asks() != null).toList(),
-                kept -> current.with(
-                        steps.stream().map(step -> kept.contains(step) ? step : step.asking(null)).toList()));
+                kept -> current.with(steps.stream()
+                        .map(step -> kept.contains(step) ? step : step.asking(null))
+                        .toList()));
     }
 
     private void removeSteps() {
@@ -232,13 +249,17 @@ record Shrinking(Trying trying) {
     private void removeIdleClients() {
         Candidate current = smallest();
         List<String> all = clientNames();
-        List<String> busy = current.steps().stream().map(step -> step.client().name()).toList();
+        List<String> busy =
+                current.steps().stream().map(step -> step.client().name()).toList();
         if (!Candidate.hasWorkloads(trying.setup()) && !busy.containsAll(all)) {
             trying.adoptIfFailing(current.with(frame -> keeping(frame, all, busy)));
         }
     }
 
-    /** The ends of a long script, with other seeds, since all earlier steps may only have changed random choices. */
+    /**
+     * The ends of a long script, with other seeds, since all earlier steps may only have changed
+     * random choices.
+     */
     private List<Candidate> endsWithOtherSeeds() {
         Candidate current = smallest();
         int size = current.steps().size();
@@ -300,7 +321,10 @@ record Shrinking(Trying trying) {
         return others;
     }
 
-    /** Splits groups into single clients, since only a client with an entry of its own can be removed. */
+    /**
+     * Splits groups into single clients, since only a client with an entry of its own can be
+     * removed.
+     */
     private void splitGroups() {
         if (!smallest().steps().isEmpty()
                 && hasGroups()
@@ -319,8 +343,9 @@ record Shrinking(Trying trying) {
         if (hasGroups()) {
             return;
         }
-        List<NodeId> clients =
-                trying.setup().clients().stream().map(client -> client.settings().id()).toList();
+        List<NodeId> clients = trying.setup().clients().stream()
+                .map(client -> client.settings().id())
+                .toList();
         Candidate current = smallest();
         List<Candidate> merged = new ArrayList<>();
         for (NodeId from : clients) {
@@ -370,8 +395,9 @@ record Shrinking(Trying trying) {
     private void fixLatency() {
         Candidate current = smallest();
         if (!current.frame().text("network.latency").matches("\\d+ms|")) {
-            trying.adoptFirstFailing(
-                    LATENCIES.stream().map(latency -> current.with("network.latency", latency)).toList());
+            trying.adoptFirstFailing(LATENCIES.stream()
+                    .map(latency -> current.with("network.latency", latency))
+                    .toList());
         }
     }
 
@@ -411,7 +437,10 @@ record Shrinking(Trying trying) {
         }
     }
 
-    /** Removes a key, unless the violation needs it. It also stays if one of these values avoids the violation, since its default may be the cause. */
+    /**
+     * Removes a key, unless the violation needs it. It also stays if one of these values avoids the
+     * violation, since its default may be the cause.
+     */
     private void removeUnlessNeeded(String path, List<String> values) {
         Candidate current = smallest();
         Stream<Candidate> others = values.stream()
@@ -457,7 +486,9 @@ record Shrinking(Trying trying) {
     }
 
     private List<String> clientNames() {
-        return trying.setup().clients().stream().map(client -> client.settings().id().name()).toList();
+        return trying.setup().clients().stream()
+                .map(client -> client.settings().id().name())
+                .toList();
     }
 
     private Candidate smallest() {

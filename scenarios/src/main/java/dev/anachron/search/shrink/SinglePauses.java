@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A step of shrinking: replaces each {@code gc} fault by the pauses that it has drawn, so that they can be removed one by one. */
+/**
+ * A step of shrinking: replaces each {@code gc} fault by the pauses that it has drawn, so that they
+ * can be removed one by one.
+ */
 final class SinglePauses {
     private static final Trees TREES = new Trees(SourcePosition.option("a draft"));
 

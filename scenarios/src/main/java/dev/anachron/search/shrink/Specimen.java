@@ -29,7 +29,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Runs a scenario that a hunt or shrink has found, adds its story and causes, and writes it as a result folder. */
+/**
+ * Runs a scenario that a hunt or shrink has found, adds its story and causes, and writes it as a
+ * result folder.
+ */
 public record Specimen(Loaded loaded, Judged judged) {
 
     /** Runs a scenario without variants. */
@@ -47,7 +50,10 @@ public record Specimen(Loaded loaded, Judged judged) {
                         .getFirst());
     }
 
-    /** Runs a scenario twice: once to get the story of a broken promise, then with that story in it. Adds the faults that it needs. */
+    /**
+     * Runs a scenario twice: once to get the story of a broken promise, then with that story in it.
+     * Adds the faults that it needs.
+     */
     public static Specimen told(EditableScenario draft, Subject promise, TraceStores stores)
             throws InvalidScenarioException {
         Specimen plain = of(draft, stores);
@@ -56,7 +62,10 @@ public record Specimen(Loaded loaded, Judged judged) {
         return new Specimen(told.loaded, Blaming.of(StoryCauses.of(told.judged), finding));
     }
 
-    /** Repeats a run that a node's failure has ended, now with a crash in its place. Empty if the failure does not repeat in that way. */
+    /**
+     * Repeats a run that a node's failure has ended, now with a crash in its place. Empty if the
+     * failure does not repeat in that way.
+     */
     public static Optional<Specimen> crashing(
             EditableScenario draft, SimulationException failure, TraceStores stores)
             throws InvalidScenarioException {

@@ -57,7 +57,9 @@ record Statements(Trying trying) {
             if (statement instanceof Statement.Change
                     && needed.stream()
                             .noneMatch(other -> other.about().equals(statement.about()))) {
-                all.stream().filter(other -> other.about().equals(statement.about())).findFirst()
+                all.stream()
+                        .filter(other -> other.about().equals(statement.about()))
+                        .findFirst()
                         .ifPresent(needed::add);
             }
             needed.add(statement);

@@ -54,7 +54,10 @@ public final class Experiment {
     private final SweepLoader loader;
     private final Trials trials;
 
-    /** @param options a {@code --set} may have several values, and replaces those that the scenario has for its path */
+    /**
+     * @param options a {@code --set} may have several values, and replaces those that the scenario
+     *     has for its path
+     */
     public Experiment(Source source, Overrides options, RunLimits limits)
             throws InvalidScenarioException {
         this.section = SweepLoader.section(source);
@@ -74,7 +77,9 @@ public final class Experiment {
         checkClients();
     }
 
-    /** The runs of all variants; null if the options choose none, or do not fit one of the others. */
+    /**
+     * The runs of all variants; null if the options choose none, or do not fit one of the others.
+     */
     private @Nullable Trials trialsOfAllVariants(RunLimits limits) {
         if (options.variants().isEmpty()) {
             return null;
@@ -95,7 +100,9 @@ public final class Experiment {
                 new RunLimits(RunLimits.USUAL_EVENTS, SimTime.seconds(300)));
     }
 
-    /** @param placesInFile receives the place in the file of each value, by its place as an option */
+    /**
+     * @param placesInFile receives the place in the file of each value, by its place as an option
+     */
     private List<List<String>> settings(Map<SourcePosition, SourcePosition> placesInFile)
             throws InvalidScenarioException {
         List<List<String>> settings = new ArrayList<>();
@@ -134,7 +141,10 @@ public final class Experiment {
         return settings;
     }
 
-    /** {@code A..B} is a range of values, unless the setting takes it as one value and is no latency. */
+    /**
+     * {@code A..B} is a range of values, unless the setting takes it as one value and is no
+     * latency.
+     */
     private List<String> values(String set) throws InvalidScenarioException {
         SourcePosition place = SourcePosition.option("--set " + set);
         if (!set.matches("[^=]+=\\d[^,]*\\.\\.\\d[^,]*") || isOneValue(set)) {
@@ -204,7 +214,10 @@ public final class Experiment {
         return loader.notices();
     }
 
-    /** The notices of the sweep, together with the notices of a single run of the scenario as written. */
+    /**
+     * The notices of the sweep, together with the notices of a single run of the scenario as
+     * written.
+     */
     public List<String> noticesWithRun() throws InvalidScenarioException {
         loader.load(List.of(), List.of());
         return notices();

@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All that a {@link Sweep} needs to execute its runs. A cell is one variant with one combination of settings.
+ * All that a {@link Sweep} needs to execute its runs. A cell is one variant with one combination of
+ * settings.
  *
  * @param design the sweep's seeds and cells
  * @param trials executes the sweep's runs

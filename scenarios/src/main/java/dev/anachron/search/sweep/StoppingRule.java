@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * number of cores.
  *
  * @param half the greatest half width of a confidence interval; 0 to run all seeds
- * @param unit the unit of the measure, or {@code %}: percentage points of a share, or a percentage of any other mean
+ * @param unit the unit of the measure, or {@code %}: percentage points of a share, or a percentage
+ *     of any other mean
  */
 public record StoppingRule(double half, String unit) {
     /** Never ends a sweep early. */
@@ -60,7 +61,10 @@ public record StoppingRule(double half, String unit) {
                                 && (!chances || isNarrow(tally, variables, averaged.isPresent())));
     }
 
-    /** The measure whose mean must be precise; empty if the question is how often something happens, as with counted errors and no planned sweep. */
+    /**
+     * The measure whose mean must be precise; empty if the question is how often something happens,
+     * as with counted errors and no planned sweep.
+     */
     private Optional<Measure> averagedMeasure(Variables variables) {
         return Optional.ofNullable(Quantity.of(variables.about()).measure())
                 .filter(measure -> variables.planned()
@@ -68,7 +72,10 @@ public record StoppingRule(double half, String unit) {
                         || !(measure instanceof CountedErrors));
     }
 
-    /** More seeds do not help a number that is missing or infinite, or that depends on the length of an overloaded run. */
+    /**
+     * More seeds do not help a number that is missing or infinite, or that depends on the length of
+     * an overloaded run.
+     */
     private boolean isNarrow(Tally tally, Measure measure) {
         Spread spread = tally.measures().get(measure.key());
         if (spread == null || spread.endless() > 0 || tally.overloaded() == tally.runs()) {

@@ -47,7 +47,10 @@ public final class Sweep {
         /** This many runs of the seed after the finished ones have ended. */
         default void partlyDone(long seeds, int runs) {}
 
-        /** The sweep was interrupted, and this folder has the page and the charts of its seeds so far. */
+        /**
+         * The sweep was interrupted, and this folder has the page and the charts of its seeds so
+         * far.
+         */
         default void previewed(Summary summary, Path folder) {}
     }
 
@@ -108,7 +111,10 @@ public final class Sweep {
         }
     }
 
-    /** Collects finished runs. Once they complete a seed, it saves and tallies them, and returns true. */
+    /**
+     * Collects finished runs. Once they complete a seed, it saves and tallies them, and returns
+     * true.
+     */
     private synchronized boolean addRuns(List<RunLine> runs) {
         pendingRuns.addAll(runs);
         if (interrupted || pendingRuns.size() < design.cells().size()) {

@@ -28,7 +28,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Creates the files of a finished sweep: page, tables, charts, summary and the report for build servers. */
+/**
+ * Creates the files of a finished sweep: page, tables, charts, summary and the report for build
+ * servers.
+ */
 public final class SweepFiles {
     private SweepFiles() {}
 

@@ -24,7 +24,10 @@ final class SweepLegend {
     private static final int LINE_LETTERS = 80;
     private static final int LENGTHS_AT_MOST = 3;
 
-    /** The words in place of a fault's varied start or length. Without them, the fault would seem to last for the whole run. */
+    /**
+     * The words in place of a fault's varied start or length. Without them, the fault would seem to
+     * last for the whole run.
+     */
     private static final Map<String, String> VARIED_TIME_WORDS = Map.of(
             Part.BEGINNING.name(), "at a varied time", Part.LENGTH.name(), "for a varied time");
 
@@ -72,7 +75,10 @@ final class SweepLegend {
                 values);
     }
 
-    /** The timeouts that have not grown alike in all combinations. Of many lengths, the legend has the first and the last. */
+    /**
+     * The timeouts that have not grown alike in all combinations. Of many lengths, the legend has
+     * the first and the last.
+     */
     private static Stream<SetupValue> variedTimeouts(List<Variant> combinations) {
         Map<SetupValue, List<String>> lengths = new LinkedHashMap<>();
         combinations.stream()

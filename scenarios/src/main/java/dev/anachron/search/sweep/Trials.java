@@ -75,7 +75,9 @@ import org.jspecify.annotations.Nullable;
 public final class Trials implements Tasks<Task, List<Ending>> {
 
     private final List<Loaded> choices;
-    /** For each choice, the variants whose faults are drawn from the seed (by a nemesis), by name. */
+    /**
+     * For each choice, the variants whose faults are drawn from the seed (by a nemesis), by name.
+     */
     private final List<Map<String, EditableScenario>> nemesisDrafts;
 
     private final RunLimits limits;
@@ -83,10 +85,16 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     /** Whether the command chose the variants, so that others may be missing. */
     private final boolean partial;
 
-    /** The trials of all variants, to see whether the faults harm a variant that was left out; null if there are none. */
+    /**
+     * The trials of all variants, to see whether the faults harm a variant that was left out; null
+     * if there are none.
+     */
     private final @Nullable Trials whole;
 
-    /** The measures that the sweep's charts need. They are computed even if a run does not report them. */
+    /**
+     * The measures that the sweep's charts need. They are computed even if a run does not report
+     * them.
+     */
     private final List<Measure> chartMeasures;
 
     /** The client, group or region of the answer; empty for all. */
@@ -254,7 +262,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
      * A run before its comparison with the other variants.
      *
      * @param seen the effects of its faults; null if there is nothing to compare
-     * @param excusable whether the run is a real test, provided that its faults harm another variant
+     * @param excusable whether the run is a real test, provided that its faults harm another
+     *     variant
      */
     private record Trial(Ending ending, @Nullable Seen seen, boolean excusable) {
         Trial(Ending ending) {
@@ -352,7 +361,9 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         return new Vacuity(judged).isRealTest() && !isIdle(judged);
     }
 
-    /** A run without a successful operation tests nothing, unless its scenario is about that outage. */
+    /**
+     * A run without a successful operation tests nothing, unless its scenario is about that outage.
+     */
     private static boolean isIdle(Judged judged) {
         List<Operation> operations = judged.run().history().operations();
         return !operations.isEmpty()

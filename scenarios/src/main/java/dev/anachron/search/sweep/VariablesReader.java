@@ -21,7 +21,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Finds what a sweep varies and what it measures. It reads only the scenario and the design, so it also works for a stored sweep. */
+/**
+ * Finds what a sweep varies and what it measures. It reads only the scenario and the design, so it
+ * also works for a stored sweep.
+ */
 final class VariablesReader {
     private VariablesReader() {}
 
@@ -46,7 +49,10 @@ final class VariablesReader {
                 subject -> SweepLabels.ofQuantity(subject, section.labels()));
     }
 
-    /** One varied setting: numeric if its values are distinct amounts of one unit. A range such as {@code 150ms..300ms} counts as its lower end. */
+    /**
+     * One varied setting: numeric if its values are distinct amounts of one unit. A range such as
+     * {@code 150ms..300ms} counts as its lower end.
+     */
     private static Factor factor(int index, Map<String, String> labels, List<String> sets) {
         String path = Grid.path(sets.getFirst());
         String label = labels.getOrDefault(path, SweepLabels.ofPath(path));

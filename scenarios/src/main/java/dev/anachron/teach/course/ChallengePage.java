@@ -52,7 +52,10 @@ public record ChallengePage(
         return pages;
     }
 
-    /** Searches for an attack on each choice of settings. The resulting page accepts only unbeaten choices. */
+    /**
+     * Searches for an attack on each choice of settings. The resulting page accepts only unbeaten
+     * choices.
+     */
     public ChallengePage withCounterattacks() throws InvalidScenarioException {
         List<Counterattack> found = AttackSearch.of(challenge, start);
         return new ChallengePage(AttackSearch.beaten(challenge, found), name, start, found);
@@ -71,7 +74,10 @@ public record ChallengePage(
                                 + String.join("", choices));
     }
 
-    /** A warning for the author if the page will refuse the stored solution, because no unbeaten choice withstands it. */
+    /**
+     * A warning for the author if the page will refuse the stored solution, because no unbeaten
+     * choice withstands it.
+     */
     public Optional<String> refusal() throws InvalidScenarioException {
         if (challenge.solution().isEmpty()
                 || !List.of(Result.UNAVOIDABLE, Result.UNTESTABLE)
@@ -83,7 +89,10 @@ public record ChallengePage(
                         + "' will refuse your solution: no unbeaten choice withstands it and still serves clients. Change the solution, the settings or the clients.");
     }
 
-    /** The loader's notices, except those that vanish once the idle clients send requests, as they do in an exercise. */
+    /**
+     * The loader's notices, except those that vanish once the idle clients send requests, as they
+     * do in an exercise.
+     */
     public static List<String> notices(Source source, Loaded loaded) {
         List<String> reads = loaded.scenario().variants().getFirst().setup().clients().stream()
                 .filter(client -> client.workload() == null)

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Loads the shipped syllabus, builds the pages for a lesson's exercises, and checks that those exercises work. */
+/**
+ * Loads the shipped syllabus, builds the pages for a lesson's exercises, and checks that those
+ * exercises work.
+ */
 public final class Courses {
     private static final String FILE = "syllabus.yaml";
 
@@ -52,7 +55,10 @@ public final class Courses {
         return new Practice(lesson, editor(start(lesson, source), version, lesson, request -> {}));
     }
 
-    /** A page that opens with its scenario in an editor. {@code extend} adds to the JSON that the page's script gets. */
+    /**
+     * A page that opens with its scenario in an editor. {@code extend} adds to the JSON that the
+     * page's script gets.
+     */
     static Site.Part editor(
             Source start, String version, @Nullable Lesson lesson, Consumer<JsonObject> extend)
             throws InvalidScenarioException {
@@ -69,7 +75,10 @@ public final class Courses {
         return new Source(lesson.scenario() + ".yaml", StartingPoint.of(source, lesson.start()));
     }
 
-    /** Describes the first exercise that is solved from the start, or whose stored solution fails; empty if there is none. */
+    /**
+     * Describes the first exercise that is solved from the start, or whose stored solution fails;
+     * empty if there is none.
+     */
     public static String flaw(Lesson lesson, Source source) throws InvalidScenarioException {
         Source start = start(lesson, source);
         for (Exercise exercise : lesson.exercises()) {

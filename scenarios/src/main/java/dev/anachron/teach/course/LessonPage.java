@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds a lesson's page from its script and its runs: the steps as JSON for the page's script, a film of each variant, and the charts. */
+/**
+ * Builds a lesson's page from its script and its runs: the steps as JSON for the page's script, a
+ * film of each variant, and the charts.
+ */
 final class LessonPage {
     private LessonPage() {}
 

@@ -20,7 +20,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** Adds to the picture of a lesson's step what it shows of a quorum store: the nodes in each operation's quorum, and a label for each version. */
+/**
+ * Adds to the picture of a lesson's step what it shows of a quorum store: the nodes in each
+ * operation's quorum, and a label for each version.
+ */
 final class QuorumDetails {
     private QuorumDetails() {}
 

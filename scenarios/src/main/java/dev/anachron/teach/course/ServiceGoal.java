@@ -31,8 +31,10 @@ final class ServiceGoal {
      * @param start runs that scenario, which is only needed in case of doubt
      */
     static Optional<Goal> missed(Run solution, Supplier<Run> start) {
-        long firstFaultNanos =
-                solution.faults().stream().mapToLong(FaultReport::atNanos).min().orElse(SimTime.NEVER);
+        long firstFaultNanos = solution.faults().stream()
+                .mapToLong(FaultReport::atNanos)
+                .min()
+                .orElse(SimTime.NEVER);
         List<String> failures = failures(solution, firstFaultNanos);
         if (!failures.isEmpty()) {
             failures.removeAll(failures(start.get(), firstFaultNanos));

@@ -48,7 +48,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes a static site: the pages of many scenarios, an index and a catalogue. */
 public final class Site {
-    /** The limit of pages made in parallel, since each needs memory for the traces of a scenario's variants. */
+    /**
+     * The limit of pages made in parallel, since each needs memory for the traces of a scenario's
+     * variants.
+     */
     public static final int PAGES_AT_MOST = 4;
 
     private final SiteFolder folder;
@@ -245,7 +248,10 @@ public final class Site {
                 .toList();
     }
 
-    /** The questions of a lesson. Each links to the run that proves its answer, or to the lesson if the site lacks that run. */
+    /**
+     * The questions of a lesson. Each links to the run that proves its answer, or to the lesson if
+     * the site lacks that run.
+     */
     private List<Question> questions(Lesson lesson, List<Entry> entries) {
         return lesson.questions().stream()
                 .map(asked -> new Question(

@@ -39,7 +39,10 @@ public record SiteMap(
         return scenario + ".html";
     }
 
-    /** The file that lists all scenarios: the index, if there is no lesson or a scenario has the catalogue's name. */
+    /**
+     * The file that lists all scenarios: the index, if there is no lesson or a scenario has the
+     * catalogue's name.
+     */
     String catalogue() {
         boolean nameTaken = scenarios.stream().anyMatch(CATALOGUE::equalsIgnoreCase);
         return nameTaken || lessons().isEmpty() ? SiteView.INDEX : page(CATALOGUE);
@@ -50,7 +53,10 @@ public record SiteMap(
         return exercises.contains(lesson.scenario()) ? Courses.file(lesson) : "";
     }
 
-    /** The links from the page in this file to its lesson, exercises and next lesson; none if it belongs to no lesson. */
+    /**
+     * The links from the page in this file to its lesson, exercises and next lesson; none if it
+     * belongs to no lesson.
+     */
     LessonLinks links(String file) {
         List<Lesson> lessons = lessons();
         for (int i = 0; i < lessons.size(); i++) {
@@ -89,7 +95,10 @@ public record SiteMap(
         return links;
     }
 
-    /** The names under which browsers keep results, in the order of the course: lesson, report, exercises, "Break it". */
+    /**
+     * The names under which browsers keep results, in the order of the course: lesson, report,
+     * exercises, "Break it".
+     */
     List<String> order() {
         List<String> names = new ArrayList<>();
         for (Lesson lesson : lessons()) {
@@ -132,7 +141,10 @@ public record SiteMap(
                 .toList();
     }
 
-    /** The redirects of the site: the file of each page that may be missing, with the address that replaces it. */
+    /**
+     * The redirects of the site: the file of each page that may be missing, with the address that
+     * replaces it.
+     */
     public Map<String, String> retired(boolean wholeCourse) {
         Map<String, String> pages = new TreeMap<>();
         for (Lesson lesson : lessons()) {
@@ -148,7 +160,9 @@ public record SiteMap(
     }
 
     private List<Lesson> lessons() {
-        return syllabus.lessons().stream().filter(lesson -> scenarios.contains(lesson.scenario())).toList();
+        return syllabus.lessons().stream()
+                .filter(lesson -> scenarios.contains(lesson.scenario()))
+                .toList();
     }
 
     public static String lessonPage(String scenario) {

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
 
 /** Says why a run earns no points. */
 record FailureCause(Judged judged) {
-    /** The broken promise to report; {@link Subject#NONE} if none. A node's wrong step comes first, then a storm of messages, since these cause the others. */
+    /**
+     * The broken promise to report; {@link Subject#NONE} if none. A node's wrong step comes first,
+     * then a storm of messages, since these cause the others.
+     */
     Subject promise() {
         return checkedSteps().broken().keySet().stream()
                 .<Subject>map(Promise::of)

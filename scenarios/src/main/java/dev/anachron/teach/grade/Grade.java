@@ -31,7 +31,9 @@ public record Grade(List<Mark> marks, Hint hint, boolean repeats) {
     /** No points, for code that cannot be run. */
     public static Grade unusable(Lab lab, String why) {
         return new Grade(
-                lab.tasks().stream().map(task -> new Mark(task, "The code cannot be run.")).toList(),
+                lab.tasks().stream()
+                        .map(task -> new Mark(task, "The code cannot be run."))
+                        .toList(),
                 new Hint(why.lines().toList(), null),
                 true);
     }

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
-/** Writes a student's grade into a folder: points for Gradescope, JUnit XML for build servers, and a log and the first failure for the student. */
+/**
+ * Writes a student's grade into a folder: points for Gradescope, JUnit XML for build servers, and a
+ * log and the first failure for the student.
+ */
 public record GradeFiles(Path folder) {
     public static final String TABLE = "grades.csv";
     private static final String KIND = "a grade";
@@ -36,7 +39,9 @@ public record GradeFiles(Path folder) {
         return folder.resolve(Grade.Hint.SCENARIO);
     }
 
-    /** Throws if the files may not be written, for example because they would replace foreign ones. */
+    /**
+     * Throws if the files may not be written, for example because they would replace foreign ones.
+     */
     public void check() throws CannotWriteException {
         guardedFolder().check(List.of(POINTS, JUNIT, SCENARIO));
         ResultFolder.check(failure(), Grade.Hint.SCENARIO);

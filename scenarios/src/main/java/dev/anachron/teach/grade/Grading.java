@@ -46,7 +46,10 @@ public final class Grading {
     /** More than any task needs. */
     private static final RunLimits LIMITS = RunLimits.ofEvents(5_000_000);
 
-    /** Runs and events limit the work on a hint, so this only stops one that hangs. No point depends on it. */
+    /**
+     * Runs and events limit the work on a hint, so this only stops one that hangs. No point depends
+     * on it.
+     */
     static final int HINT_SECONDS = 300;
 
     private final Lab lab;
@@ -136,7 +139,9 @@ public final class Grading {
                 return new TaskFailure.Plain(e + " in " + line);
             }
         }
-        return whyUntested.values().stream().filter(reasons -> !reasons.isEmpty()).findFirst()
+        return whyUntested.values().stream()
+                .filter(reasons -> !reasons.isEmpty())
+                .findFirst()
                 .map(reasons -> new TaskFailure.Plain("The runs show nothing about your nodes: "
                         + String.join("; ", reasons) + "."))
                 .orElse(null);
@@ -149,7 +154,9 @@ public final class Grading {
     }
 
     private static List<Judged> runs(Loaded loaded, TraceStores stores) {
-        return loaded.scenario().variants().stream().map(variant -> run(loaded, variant, stores)).toList();
+        return loaded.scenario().variants().stream()
+                .map(variant -> run(loaded, variant, stores))
+                .toList();
     }
 
     private static Judged run(Loaded loaded, Variant variant, TraceStores stores) {
@@ -199,7 +206,10 @@ public final class Grading {
                                 judged.verdict(expectation.subject()).tested());
     }
 
-    /** Searches generated faults for a failure; null if there is none. The hunt adds no kinds of operations beyond those of the task. */
+    /**
+     * Searches generated faults for a failure; null if there is none. The hunt adds no kinds of
+     * operations beyond those of the task.
+     */
     private @Nullable TaskFailure huntFailure(Lab.Task task)
             throws InvalidScenarioException, InterruptedException {
         Lab.HuntPlan plan = task.hunt();
@@ -243,7 +253,10 @@ public final class Grading {
         return null;
     }
 
-    /** Makes the hint. Nondeterministic code may fail in another way meanwhile, which must not end the grading. */
+    /**
+     * Makes the hint. Nondeterministic code may fail in another way meanwhile, which must not end
+     * the grading.
+     */
     private static Grade.Hint hint(TaskFailure failure, TraceStores stores) {
         return Watchdog.over(HINT_SECONDS, _ -> {
                     try {
@@ -258,7 +271,10 @@ public final class Grading {
                         "Its story was given up after " + HINT_SECONDS + " s of real time."));
     }
 
-    /** Whether every step is checked against all step rules, which is so if the program claims to report all its facts. */
+    /**
+     * Whether every step is checked against all step rules, which is so if the program claims to
+     * report all its facts.
+     */
     private static boolean mustKeepStepRules(Variant variant) {
         return OwnProtocols.claimCompleteFacts(variant.setup().cluster().settings());
     }

@@ -75,7 +75,10 @@ record StudentsPart(List<String> protocols) {
         return version != null && protocols.contains(version.protocol().name());
     }
 
-    /** Whether the student's nodes did something in a graded run. Nodes that do nothing meet many bounds. */
+    /**
+     * Whether the student's nodes did something in a graded run. Nodes that do nothing meet many
+     * bounds.
+     */
     boolean workedIn(List<Judged> runs) {
         return runs.stream()
                 .filter(run -> isGraded(run.variant()))

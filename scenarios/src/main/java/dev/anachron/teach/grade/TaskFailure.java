@@ -26,7 +26,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Why a task gave no points. Each kind of failure makes its own hint for the student, if possible from a shrunk scenario. */
+/**
+ * Why a task gave no points. Each kind of failure makes its own hint for the student, if possible
+ * from a shrunk scenario.
+ */
 sealed interface TaskFailure {
     /** The number of smaller scenarios that are tried for a hint. */
     int SMALLER = 50;
@@ -41,7 +44,10 @@ sealed interface TaskFailure {
         return null;
     }
 
-    /** A hint with only the cause and the scenario, for when the run cannot be repeated. {@code why} is its last line. */
+    /**
+     * A hint with only the cause and the scenario, for when the run cannot be repeated. {@code why}
+     * is its last line.
+     */
     default Grade.Hint untold(String why) {
         EditableScenario draft = draft();
         return new Grade.Hint(
@@ -58,7 +64,10 @@ sealed interface TaskFailure {
         }
     }
 
-    /** A node threw an exception, or a program misbehaved. It is not shrunk here, since each run may hang for seconds. */
+    /**
+     * A node threw an exception, or a program misbehaved. It is not shrunk here, since each run may
+     * hang for seconds.
+     */
     record Thrown(String cause, EditableScenario draft, SimulationException failure)
             implements TaskFailure {
         @Override
@@ -88,7 +97,10 @@ sealed interface TaskFailure {
                     why.judged().run().events());
         }
 
-        /** The scenario cut off where the graded run ended at a wrong step, unless that would move the final reads. */
+        /**
+         * The scenario cut off where the graded run ended at a wrong step, unless that would move
+         * the final reads.
+         */
         private static EditableScenario asRun(Judged judged, Loaded loaded) {
             Setup setup = judged.setup();
             String name = judged.variant().name();
@@ -181,7 +193,10 @@ sealed interface TaskFailure {
                 : 1;
     }
 
-    /** The number of smaller scenarios to try; fewer for a storm of messages or a stall, whose runs are long. */
+    /**
+     * The number of smaller scenarios to try; fewer for a storm of messages or a stall, whose runs
+     * are long.
+     */
     private static int shrinkTries(Subject promise) {
         return promise.is(Promise.NO_STORMS, Promise.LIVENESS) ? SMALLER / 10 : SMALLER;
     }

@@ -18,7 +18,9 @@ import org.commonmark.node.Link;
 import org.commonmark.node.Paragraph;
 import org.commonmark.node.Text;
 
-/** Renders the manual: pages, pictures, examples and the index for the search. It needs no server. */
+/**
+ * Renders the manual: pages, pictures, examples and the index for the search. It needs no server.
+ */
 public final class Manual {
     private final ManualSources sources;
     private final String version;
@@ -123,7 +125,10 @@ public final class Manual {
         }
     }
 
-    /** Adds a link to the lesson below a picture of the gallery, whose file is named after the lesson's scenario. */
+    /**
+     * Adds a link to the lesson below a picture of the gallery, whose file is named after the
+     * lesson's scenario.
+     */
     private void linkLesson(Image image, Target picture, String root) {
         lessons.forEach((scenario, lesson) -> {
             if (picture.path().equals("docs/pictures/gallery/" + scenario + ".svg")) {
@@ -147,7 +152,10 @@ public final class Manual {
         }
     }
 
-    /** Replaces a link to a file outside the manual by its text and the file's path, since the repository has no known address. */
+    /**
+     * Replaces a link to a file outside the manual by its text and the file's path, since the
+     * repository has no known address.
+     */
     private static void replaceByPath(Link link, String path) {
         while (link.getFirstChild() != null) {
             link.insertBefore(link.getFirstChild());

@@ -10,7 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The files from which the manual is made, by their paths in the repository, and their places in the manual. */
+/**
+ * The files from which the manual is made, by their paths in the repository, and their places in
+ * the manual.
+ */
 public final class ManualSources {
     static final String README = "README.md";
 
@@ -29,7 +32,10 @@ public final class ManualSources {
         return List.copyOf(files.keySet());
     }
 
-    /** Whether this is a page to read, and not generated, a look-up table, the gallery or an example. */
+    /**
+     * Whether this is a page to read, and not generated, a look-up table, the gallery or an
+     * example.
+     */
     public boolean isWritten(String path) {
         return isMarkdown(path)
                 && !path.endsWith("/textbooks.md")
@@ -62,7 +68,10 @@ public final class ManualSources {
         return isFile(path) || (path.startsWith("docs/") && !filesBelow(path).isEmpty());
     }
 
-    /** The Markdown of a path's page. A folder becomes a list of its files, and an example file a block of code. */
+    /**
+     * The Markdown of a path's page. A folder becomes a list of its files, and an example file a
+     * block of code.
+     */
     String markdown(String path) {
         if (isMarkdown(path)) {
             return text(path);

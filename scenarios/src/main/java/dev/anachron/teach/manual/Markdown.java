@@ -23,7 +23,9 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/** A parsed page, with GitHub's tables and anchors. Comments are left out, and other HTML is text. */
+/**
+ * A parsed page, with GitHub's tables and anchors. Comments are left out, and other HTML is text.
+ */
 final class Markdown {
     private static final List<Extension> TABLES = List.of(TablesExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(TABLES).build();

@@ -6,7 +6,9 @@ import java.util.List;
 import org.commonmark.ext.gfm.tables.TableRow;
 import org.commonmark.node.Link;
 
-/** Builds the manual's menu from the table of contents, in which each row has a label, then links. */
+/**
+ * Builds the manual's menu from the table of contents, in which each row has a label, then links.
+ */
 final class Navigation {
     private static final String CONTENTS = "docs/contents.md";
 

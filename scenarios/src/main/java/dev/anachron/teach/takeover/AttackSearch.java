@@ -68,7 +68,10 @@ public final class AttackSearch {
         return List.copyOf(search.found);
     }
 
-    /** Attacks a store without a leader by partitions, even if the exercise offers none: quorums that need not overlap are no solution. */
+    /**
+     * Attacks a store without a leader by partitions, even if the exercise offers none: quorums
+     * that need not overlap are no solution.
+     */
     private void trySplits() {
         if (!setup.cluster().service(setup.cluster().shards().all().getFirst()).leaderless()) {
             return;
@@ -85,7 +88,10 @@ public final class AttackSearch {
         }
     }
 
-    /** Pairs a write with a read at another node, once for each two clients. A client's {@code sees} limits its nodes. */
+    /**
+     * Pairs a write with a read at another node, once for each two clients. A client's {@code sees}
+     * limits its nodes.
+     */
     private List<List<Tree.Mapping>> writesAndReads() {
         Map<List<String>, List<Tree.Mapping>> byClients = new LinkedHashMap<>();
         List<Tree.Mapping> reads = firstSteps(ActionKind.READ);
@@ -107,7 +113,10 @@ public final class AttackSearch {
                 .toList();
     }
 
-    /** Retries an attack at other nodes and more slowly, since with other settings another node may lead, and everything may take longer. */
+    /**
+     * Retries an attack at other nodes and more slowly, since with other settings another node may
+     * lead, and everything may take longer.
+     */
     private void tryVariations(List<Tree.Mapping> lines) {
         for (int slowdown : List.of(1, 3)) {
             for (int shift = 0; shift < setup.cluster().nodes().size(); shift++) {
@@ -129,7 +138,9 @@ public final class AttackSearch {
                 : line.with(TREES.entry(key, Quantities.durationText(factor * nanos)));
     }
 
-    /** Replaces each node's name by the one that comes {@code shift} places later in the cluster. */
+    /**
+     * Replaces each node's name by the one that comes {@code shift} places later in the cluster.
+     */
     private Tree rotated(Tree tree, int shift) {
         if (tree instanceof Tree.Items list) {
             return TREES.of(
@@ -172,7 +183,10 @@ public final class AttackSearch {
         found.add(new Counterattack(settings, lines, endNanos(lines)));
     }
 
-    /** A judge that ignores the choices beaten so far: they may withstand an attack by luck, which does not make it fair. */
+    /**
+     * A judge that ignores the choices beaten so far: they may withstand an attack by luck, which
+     * does not make it fair.
+     */
     private ChallengeJudge judge(List<Tree.Mapping> lines) {
         return new ChallengeJudge(
                 beaten(challenge, found), start, Counterattack.changes(lines), events -> {});

@@ -57,7 +57,10 @@ public record ChallengeJudge(
         }
     }
 
-    /** Whether the actions have reached the goal by this moment, in a way that some setting withstands. */
+    /**
+     * Whether the actions have reached the goal by this moment, in a way that some setting
+     * withstands.
+     */
     public Result attack(long atNanos) throws InvalidScenarioException {
         return attack(List.of(), atNanos);
     }
@@ -125,7 +128,9 @@ public record ChallengeJudge(
         return result == Result.SOLVED && challenge.isBeaten(settings) ? Result.COUNTERED : result;
     }
 
-    /** Compares a scenario with changed settings to the run in which the actions reached the goal. */
+    /**
+     * Compares a scenario with changed settings to the run in which the actions reached the goal.
+     */
     private Result compare(TakenOver defended, TakenOver attacked, Run attack, long atNanos) {
         if (!avoidsGoal(defended, defended.until(atNanos, overseer).run())) {
             return Result.STILL_BROKEN;
@@ -163,7 +168,10 @@ public record ChallengeJudge(
                 .noneMatch(met -> met.met() || Judgement.undecided(judged, met));
     }
 
-    /** The moments at which to probe whether the cluster serves: each step and fault so far, and the end of the attack. */
+    /**
+     * The moments at which to probe whether the cluster serves: each step and fault so far, and the
+     * end of the attack.
+     */
     private static List<Long> probeMoments(Run attack, Setup setup) {
         return Stream.of(
                         setup.script().stream().map(Setup.ScriptStep::atNanos),

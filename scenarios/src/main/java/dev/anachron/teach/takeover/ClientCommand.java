@@ -33,7 +33,10 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
     /** Values from here on are easy to tell from those of workloads. */
     private static final long ABOVE_WORKLOAD_VALUES = 100_001;
 
-    /** Commands for the first objects that the scenario uses, and of their types. A change comes first. */
+    /**
+     * Commands for the first objects that the scenario uses, and of their types. A change comes
+     * first.
+     */
     static List<ClientCommand> all(Setup setup) {
         List<Command> samples = sampleCommands(setup);
         long value = freshValue(setup);
@@ -90,7 +93,10 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
         return samples;
     }
 
-    /** A value that the scenario does not write yet, since checkers tell writes apart by their values. */
+    /**
+     * A value that the scenario does not write yet, since checkers tell writes apart by their
+     * values.
+     */
     private static long freshValue(Setup setup) {
         Set<Value> taken = setup.script().stream()
                 .flatMap(step -> values(step.command()))

@@ -78,7 +78,10 @@ public final class Offers {
         offerAtMessages();
     }
 
-    /** The run's end, or just after it if an event happened then: a new line would act before that event, which the reader has seen. */
+    /**
+     * The run's end, or just after it if an event happened then: a new line would act before that
+     * event, which the reader has seen.
+     */
     private static long nextFreeInstant(Run run) {
         long lastNanos = 0;
         for (TraceEvent event : run.trace().events()) {
@@ -122,7 +125,10 @@ public final class Offers {
         return links;
     }
 
-    /** Whether a short trial run finds a node that reads its wall clock. Only then is a jump worth offering, since timers ignore it. */
+    /**
+     * Whether a short trial run finds a node that reads its wall clock. Only then is a jump worth
+     * offering, since timers ignore it.
+     */
     private boolean readsWallClocks(LongConsumer overseer) {
         ClockFault jump = new ClockFault(
                 List.of("all"), new ClockFault.Jump(SimTime.SECOND), ClockFault.Back.STAY);
@@ -133,7 +139,10 @@ public final class Offers {
                 .hadEffect();
     }
 
-    /** Offers to end an active fault by giving its own line a {@code for}, so that no line refers to another one. */
+    /**
+     * Offers to end an active fault by giving its own line a {@code for}, so that no line refers to
+     * another one.
+     */
     private void offerEnd(ActiveFault fault) {
         FaultReport report = fault.report();
         String path = "faults." + (report.planned() + 1);
@@ -159,7 +168,10 @@ public final class Offers {
         offers.add(new Offer("", held == null ? 0 : held.id(), label, "", label, path, line));
     }
 
-    /** Whether this fault alone keeps one node down, so that a restart can be written as the end of the fault. */
+    /**
+     * Whether this fault alone keeps one node down, so that a restart can be written as the end of
+     * the fault.
+     */
     private boolean isOnlyCrash(FaultReport crash) {
         long crashes = soFar.faults().stream()
                 .map(ActiveFault::report)
@@ -286,7 +298,10 @@ public final class Offers {
                 .toList();
     }
 
-    /** Offers to lose, hold or duplicate each message in flight. Lines name it by link and type, since its number changes with the settings. */
+    /**
+     * Offers to lose, hold or duplicate each message in flight. Lines name it by link and type,
+     * since its number changes with the settings.
+     */
     private void offerAtMessages() {
         Map<String, Integer> countByName = new HashMap<>();
         for (Envelope envelope :

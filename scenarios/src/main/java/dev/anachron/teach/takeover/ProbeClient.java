@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** Finds out whether a cluster still serves at some moment, by running it with an extra client that no fault targets. */
+/**
+ * Finds out whether a cluster still serves at some moment, by running it with an extra client that
+ * no fault targets.
+ */
 final class ProbeClient {
     /** No scenario can have this name. */
     private static final NodeId NAME = new NodeId("the probe");
@@ -21,7 +24,10 @@ final class ProbeClient {
 
     private ProbeClient() {}
 
-    /** Runs the set-up with the extra client, which sends each {@link ClientCommand} once, from this moment on. */
+    /**
+     * Runs the set-up with the extra client, which sends each {@link ClientCommand} once, from this
+     * moment on.
+     */
     static Run run(Setup setup, long seed, long atNanos, LongConsumer overseer) {
         List<Setup.ClientPlan> clients = new ArrayList<>(setup.clients());
         List<Setup.ScriptStep> script = new ArrayList<>(setup.script());

@@ -14,7 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Selects and orders the verdicts that the page shows while a reader steps through a run that may not have ended yet. */
+/**
+ * Selects and orders the verdicts that the page shows while a reader steps through a run that may
+ * not have ended yet.
+ */
 public final class PromisesSoFar {
     /** The promises about the end of a run, which a part of a run can neither keep nor break. */
     private static final List<Subject> EVENTUAL =
@@ -32,7 +35,10 @@ public final class PromisesSoFar {
 
     private PromisesSoFar() {}
 
-    /** The promises that were put to the test, the best known first. An exercise's goal precedes them all. */
+    /**
+     * The promises that were put to the test, the best known first. An exercise's goal precedes
+     * them all.
+     */
     public static List<Finding> of(Judged judged, boolean ended) {
         return Stream.concat(Limits.brokenIn(judged).stream(), judged.findings().stream())
                 .filter(finding -> finding.verdict().tested()

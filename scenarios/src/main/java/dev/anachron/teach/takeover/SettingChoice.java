@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * A setting that the page offers as a menu, so that a reader can repeat the same attack with another value.
+ * A setting that the page offers as a menu, so that a reader can repeat the same attack with
+ * another value.
  *
  * @param value the setting's present value; empty for a default that has no name
  * @param main whether it is shown at once, since the scenario or the exercise names it

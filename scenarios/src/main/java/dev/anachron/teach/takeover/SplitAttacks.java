@@ -17,10 +17,16 @@ record SplitAttacks(List<NodeId> nodes, long fromNanos) {
     private static final long WRITE_NANOS = SimTime.millis(100);
     private static final long READ_NANOS = SimTime.millis(1100);
 
-    /** A read that repairs needs W nodes in its second round, so the partition may also end this long after the read began. */
+    /**
+     * A read that repairs needs W nodes in its second round, so the partition may also end this
+     * long after the read began.
+     */
     private static final List<Long> HEALING_MILLIS = List.of(0L, 2L, 5L, 13L, 32L, 80L, 200L);
 
-    /** Lists the attacks for each number of nodes that get the write. The two steps must ask different nodes. */
+    /**
+     * Lists the attacks for each number of nodes that get the write. The two steps must ask
+     * different nodes.
+     */
     List<List<Tree.Mapping>> with(Tree.Mapping write, Tree.Mapping read) {
         List<String> names = new ArrayList<>(nodes.stream().map(NodeId::name).toList());
         names.removeAll(List.of(asked(write), asked(read)));

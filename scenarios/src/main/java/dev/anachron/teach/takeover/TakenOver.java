@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A scenario with a reader's settings and actions in it.
  *
- * @param yaml the scenario's text, from which the variant was read, so that a saved file gives the same run
+ * @param yaml the scenario's text, from which the variant was read, so that a saved file gives the
+ *     same run
  */
 public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long seed) {
     /**
@@ -65,7 +66,10 @@ public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long se
         return variant.setup();
     }
 
-    /** A copy of this run in which the interceptions among these faults take a message of any type on their link. Its YAML text stays as it is. */
+    /**
+     * A copy of this run in which the interceptions among these faults take a message of any type
+     * on their link. Its YAML text stays as it is.
+     */
     TakenOver interceptingAnyType(List<Integer> planned) {
         List<PlannedFault> faults = new ArrayList<>(setup().faults());
         for (int i = 0; i < faults.size(); i++) {

@@ -1,5 +1,5 @@
-// Random numbers of Node.js from the seed of the run. Its own come from OpenSSL, which mixes in the number of the
-// process, so clock.c cannot repeat them.
+// Random numbers of Node.js from the seed of the run. Its own come from OpenSSL, which mixes in the
+// number of the process, so clock.c cannot repeat them.
 'use strict';
 const crypto = require('crypto');
 const fs = require('fs');

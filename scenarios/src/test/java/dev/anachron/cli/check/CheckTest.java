@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code check} says of histories that are only made for it; the transcripts have the usual ones. */
+/**
+ * What {@code check} says of histories that are only made for it; the transcripts have the usual
+ * ones.
+ */
 class CheckTest {
     private static final String STALE = """
             {:process 0, :type :invoke, :f :write, :value 1}
@@ -36,7 +39,9 @@ class CheckTest {
         return Ran.of(words);
     }
 
-    /** A history is read twice, but a pipe has its content only once. Windows has no {@code mkfifo}. */
+    /**
+     * A history is read twice, but a pipe has its content only once. Windows has no {@code mkfifo}.
+     */
     @Test
     @DisabledOnOs(OS.WINDOWS)
     @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

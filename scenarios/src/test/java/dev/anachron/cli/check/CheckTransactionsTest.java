@@ -84,7 +84,10 @@ class CheckTransactionsTest {
                 .contains("did you mean 'snapshot-isolation'?");
     }
 
-    /** In the words of Plume and AWDIT: the same write skew, and a session that forgets its own write. */
+    /**
+     * In the words of Plume and AWDIT: the same write skew, and a session that forgets its own
+     * write.
+     */
     @Test
     void plumesTextIsJudgedWithoutTimes() throws IOException {
         Ran skew = check("r(1,0,0,0)\nw(2,1,0,0)\nr(2,0,1,1)\nw(1,2,1,1)\nw(1,3,2,-1)\n");
@@ -138,7 +141,9 @@ class CheckTransactionsTest {
                 .doesNotContain("7=1");
     }
 
-    /** Of two equal writes, reads show the last one. Two equal items of a list cannot be told apart. */
+    /**
+     * Of two equal writes, reads show the last one. Two equal items of a list cannot be told apart.
+     */
     @Test
     void aTransactionMayWriteAValueTwice() throws IOException {
         String twice = """
@@ -355,7 +360,9 @@ class CheckTransactionsTest {
         assertThat(check(dirty.replace(":fail", ":ok")).code()).isEqualTo(Exit.OK);
     }
 
-    /** Jepsen's test of G2: each transaction looks for both rows, and adds its own if there is none. */
+    /**
+     * Jepsen's test of G2: each transaction looks for both rows, and adds its own if there is none.
+     */
     @Test
     void onlyOneRowOfAPairIsInserted() throws IOException {
         String both = """

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The table of histories as people have them, {@code verdicts.txt}: what {@code check} finds about each. */
+/**
+ * The table of histories as people have them, {@code verdicts.txt}: what {@code check} finds about
+ * each.
+ */
 class ForeignHistoriesTest {
     private static final Path TABLE =
             Path.of("src/test/resources/dev/anachron/histories/verdicts.txt");

@@ -16,7 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The times of Jepsen's logs are used for sentences and charts, and the order of the lines for the verdict. */
+/**
+ * The times of Jepsen's logs are used for sentences and charts, and the order of the lines for the
+ * verdict.
+ */
 class LogTimesTest {
     private static final String LAYOUT = "%s %s{GMT}\tINFO\t[jepsen worker 0] jepsen.util: %s";
     private static final List<String> STALE_READ = List.of(

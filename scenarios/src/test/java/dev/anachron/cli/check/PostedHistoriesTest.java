@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Histories as people post them in bug reports are judged as far as they can be, and no further. */
+/**
+ * Histories as people post them in bug reports are judged as far as they can be, and no further.
+ */
 class PostedHistoriesTest {
     private static final Path SAMPLES = Path.of("src/test/resources/dev/anachron/histories/posted");
 

@@ -70,7 +70,10 @@ class TransactionsOfRunsTest {
                 .isEqualTo(Exit.NOT_MET);
     }
 
-    /** A power cut takes a commit that its client was told of, and the store uses its versions again. */
+    /**
+     * A power cut takes a commit that its client was told of, and the store uses its versions
+     * again.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             append x=1           | append x=2           | read x  | violated | [:r "x" [2]]

@@ -23,7 +23,9 @@ class UnusualTransactionsTest {
         return Ran.of(words.toArray(String[]::new));
     }
 
-    /** One transaction of process 0 after the other, as {@code f value} or {@code f begun => ended}. */
+    /**
+     * One transaction of process 0 after the other, as {@code f value} or {@code f begun => ended}.
+     */
     private static String one(String... transactions) {
         StringBuilder all = new StringBuilder();
         for (String transaction : transactions) {

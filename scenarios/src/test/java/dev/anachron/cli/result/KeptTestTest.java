@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A result that was kept as a test, and what changed since; {@code golden/commands/test.txt} has the rest. */
+/**
+ * A result that was kept as a test, and what changed since; {@code golden/commands/test.txt} has
+ * the rest.
+ */
 class KeptTestTest {
     @TempDir
     private Path folder;

@@ -170,7 +170,9 @@ class WorkIsKeptTest {
         assertThat(stored("seeds-1-2/sweep.jsonl")).hasLineCount(2);
     }
 
-    /** A test cannot mount a disk. But no folder can be made beside one with so long a name either. */
+    /**
+     * A test cannot mount a disk. But no folder can be made beside one with so long a name either.
+     */
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the path is too long")
     void aFolderThatCannotBeRenamedIsFilledInPlace() throws IOException {

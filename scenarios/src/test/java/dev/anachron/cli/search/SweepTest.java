@@ -139,7 +139,10 @@ class SweepTest {
         assertThat(files("five")).isEqualTo(files("one"));
     }
 
-    /** Other machines have no file beside the scenario, and draw the same faults from the same seeds. */
+    /**
+     * Other machines have no file beside the scenario, and draw the same faults from the same
+     * seeds.
+     */
     @Test
     void whoDoesTheRunsDoesNotShow() throws Exception {
         Files.writeString(folder.resolve("rtt.csv"), "1ms\n2ms\n9ms\n");

@@ -28,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The Raft lab, with solutions in three languages. {@code -Danachron.students=20} grades them under more names. */
+/**
+ * The Raft lab, with solutions in three languages. {@code -Danachron.students=20} grades them under
+ * more names.
+ */
 @Sample.OneTestIn(3)
 class RaftLabTest {
     private static final Path LAB = Path.of("../docs/labs/raft");
@@ -37,7 +40,10 @@ class RaftLabTest {
     @TempDir
     Path folder;
 
-    /** With a secret, programs are confined. Wrong programs keep the practice seeds, for which their causes are known. */
+    /**
+     * With a secret, programs are confined. Wrong programs keep the practice seeds, for which their
+     * causes are known.
+     */
     private String secret = "";
 
     @Test

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Two processors have 600 ns each. A thread is written as the time that it ran and the time that it waited for one. */
+/**
+ * Two processors have 600 ns each. A thread is written as the time that it ran and the time that it
+ * waited for one.
+ */
 class ProcessorShareTest {
     private final ProcessorShare share = new ProcessorShare(1_200);
 

@@ -78,8 +78,8 @@ class CatalogueOutagesTest {
     }
 
     /**
-     * Some clients of these scenarios see only some nodes, and wait longer if no fault makes these lead. The second number
-     * is what is left without one fault.
+     * Some clients of these scenarios see only some nodes, and wait longer if no fault makes these
+     * lead. The second number is what is left without one fault.
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -162,7 +162,10 @@ class CatalogueOutagesTest {
                 left);
     }
 
-    /** The faults that belong to every set that is enough for the outage, by their places in the scenario. */
+    /**
+     * The faults that belong to every set that is enough for the outage, by their places in the
+     * scenario.
+     */
     private static Set<Integer> inEveryWay(Blame blame, Run run) {
         TreeSet<Integer> all = new TreeSet<>();
         for (int suspect = 0; suspect < blame.suspects().size(); suspect++) {

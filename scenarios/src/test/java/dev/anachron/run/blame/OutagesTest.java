@@ -80,7 +80,10 @@ class OutagesTest {
                 .anySatisfy(step -> assertThat(step.text()).isEqualTo("n1 and n2 crashed."));
     }
 
-    /** Neither the hand-over nor the client's short pause matters; the test removes each fault itself. */
+    /**
+     * Neither the hand-over nor the client's short pause matters; the test removes each fault
+     * itself.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Outages with several causes, of some clients or shards only, or of clusters in which not every node has a vote. */
+/**
+ * Outages with several causes, of some clients or shards only, or of clusters in which not every
+ * node has a vote.
+ */
 class ReasonsTest {
     private static final String RAFT = """
             name: outage
@@ -123,7 +126,10 @@ class ReasonsTest {
                 .contains(": r2 and r3 answered \"ask r1\".");
     }
 
-    /** The successor does not hear that it shall lead, and the leader serves no client until it gives up. */
+    /**
+     * The successor does not hear that it shall lead, and the leader serves no client until it
+     * gives up.
+     */
     @Test
     void aHandOverThatDoesNotArriveIsNamed() throws Exception {
         assertThat(
@@ -159,8 +165,9 @@ class ReasonsTest {
     }
 
     /**
-     * After Slack's incident of 22 February 2022: caches were replaced by empty ones, and the database could not answer
-     * all that they asked. At first only every second request arrives, so that the caches can fill.
+     * After Slack's incident of 22 February 2022: caches were replaced by empty ones, and the
+     * database could not answer all that they asked. At first only every second request arrives, so
+     * that the caches can fill.
      */
     @Test
     void cachesThatStartEmptyOverloadTheirSource() throws Exception {

@@ -50,7 +50,10 @@ class ExplorerTest {
         return Explorer.explore(yaml, afterMillis * 1_000_000, bounds, (states, open, depth) -> {});
     }
 
-    /** Every single sequence of events, and the search that leaves out most of them, come to the same. */
+    /**
+     * Every single sequence of events, and the search that leaves out most of them, come to the
+     * same.
+     */
     @ParameterizedTest(name = "{0} nodes, {1} timeouts, {2} crashes")
     @CsvSource({"2, 2, 0", "2, 1, 1", "3, 1, 0"})
     void whatIsLeftOutMakesNoDifference(int nodes, int timeouts, int crashes) throws Exception {
@@ -143,7 +146,9 @@ class ExplorerTest {
         }
     }
 
-    /** One server that forgets its votes is enough for two leaders; before the upgrade none does. */
+    /**
+     * One server that forgets its votes is enough for two leaders; before the upgrade none does.
+     */
     @Test
     void theFirstStepOfAnUpgradeThatBreaksAPromiseIsFound() throws Exception {
         List<VersionMix> mixes = VersionMix.of(yaml(

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The same exploration as its definition says: every sequence of events is gone through by itself, none is left
- * out, and nothing is remembered. Messages are lost, nodes are down for a while.
+ * The same exploration as its definition says: every sequence of events is gone through by itself,
+ * none is left out, and nothing is remembered. Messages are lost, nodes are down for a while.
  */
 final class Unreduced {
     private final Setup.Cluster cluster;

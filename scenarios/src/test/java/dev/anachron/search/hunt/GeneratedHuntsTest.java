@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A hunt takes any scenario, and each finding repeats from its text. {@code -Danachron.hunts=500} tries more of them. */
+/**
+ * A hunt takes any scenario, and each finding repeats from its text. {@code -Danachron.hunts=500}
+ * tries more of them.
+ */
 @Tag("long")
 class GeneratedHuntsTest {
 

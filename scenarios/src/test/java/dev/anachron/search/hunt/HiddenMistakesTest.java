@@ -44,7 +44,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What lets a hunt see more: rules of steps, returning messages, other operations, low thresholds and damaged disks. */
+/**
+ * What lets a hunt see more: rules of steps, returning messages, other operations, low thresholds
+ * and damaged disks.
+ */
 @Tag("long")
 class HiddenMistakesTest {
     private static String yaml(String cluster) {

@@ -41,7 +41,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A hunt finds mistakes of each kind from a scenario without faults, and none in correct protocols. */
+/**
+ * A hunt finds mistakes of each kind from a scenario without faults, and none in correct protocols.
+ */
 @Tag("long")
 class HuntTest {
 

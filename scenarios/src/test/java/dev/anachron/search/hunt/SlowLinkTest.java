@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A hunt gives a correct cluster the time to serve over a slow link, once near nodes have failed. */
+/**
+ * A hunt gives a correct cluster the time to serve over a slow link, once near nodes have failed.
+ */
 class SlowLinkTest {
     private static HuntedScenario hunted(String cluster, String latency) {
         String yaml = """

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An engine as one with other machines is: all that goes to them and comes back does so as bytes. */
+/**
+ * An engine as one with other machines is: all that goes to them and comes back does so as bytes.
+ */
 public final class Elsewhere implements Engine {
     @Override
     public String name() {

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Open clients and repeated pauses become a short script, or the command says that they did not. */
+/**
+ * Open clients and repeated pauses become a short script, or the command says that they did not.
+ */
 @Tag("long")
 class ShortScriptTest {
     @TempDir

@@ -60,7 +60,10 @@ class ShrinkTest {
         assertSameBreach(broken, small);
     }
 
-    /** What matters is between the lines of the verdict: a vote that was given twice, a copy that was away. */
+    /**
+     * What matters is between the lines of the verdict: a vote that was given twice, a copy that
+     * was away.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             forgotten-vote | forget-vote | election-safety | n2 crashed. n2 restarted. n2 voted for n3 in term 1, although it had voted for n1 in that term before its restart. n3 became leader in term 1
@@ -104,7 +107,10 @@ class ShrinkTest {
         assertSameBreach(broken, judged(load(new Source("small", shrunk.yaml()), Overrides.NONE)));
     }
 
-    /** The kinds of fault and the settings are those of the file, even if lost messages or a default would fail, too. */
+    /**
+     * The kinds of fault and the settings are those of the file, even if lost messages or a default
+     * would fail, too.
+     */
     @ParameterizedTest
     @CsvSource({"async, 11", "semi-sync, 20"})
     void aFailoverIsStillRecognised(String replication, int seed) throws Exception {
@@ -128,7 +134,10 @@ class ShrinkTest {
                 .doesNotContain("loss:");
     }
 
-    /** The level strong is the default, and a higher one would be a remedy. No kind of version would help. */
+    /**
+     * The level strong is the default, and a higher one would be a remedy. No kind of version would
+     * help.
+     */
     @Test
     void smallQuorumsStayAndOtherSettingsGo() throws Exception {
         Broken broken = broken(load(new Source("small-quorums", """
@@ -197,7 +206,9 @@ class ShrinkTest {
                 .hasSize(3);
     }
 
-    /** Whenever a search is stopped, what it has is worth having, and no number of jobs alters it. */
+    /**
+     * Whenever a search is stopped, what it has is worth having, and no number of jobs alters it.
+     */
     @ParameterizedTest
     @CsvSource({"1", "7", "20", "60"})
     void aSearchThatIsCutShortKeepsTheSmallestSoFar(int runs) throws Exception {

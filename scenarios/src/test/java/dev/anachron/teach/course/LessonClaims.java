@@ -253,7 +253,9 @@ final class LessonClaims {
         return !a.isRead() && !b.isRead() && laterButOlder(a, b);
     }
 
-    /** Whether a later write got a place in the log that is not after that of an acknowledged one. */
+    /**
+     * Whether a later write got a place in the log that is not after that of an acknowledged one.
+     */
     private static boolean takesItsPlace(Operation a, Operation b) {
         return !a.isRead()
                 && !b.isRead()

@@ -32,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The words of the lessons, and the statements that neither a picture nor an expectation proves. */
+/**
+ * The words of the lessons, and the statements that neither a picture nor an expectation proves.
+ */
 class LessonScriptsTest {
     private static final Map<String, LessonScript> LESSONS = new LinkedHashMap<>();
 

@@ -44,7 +44,10 @@ final class Coroutine {
         }
     }
 
-    /** Runs the work until it pauses or is done; false if it still runs after this much processor time. */
+    /**
+     * Runs the work until it pauses or is done; false if it still runs after this much processor
+     * time.
+     */
     boolean resume(long patienceNanos) {
         long endNanos = usedNanos() + patienceNanos;
         caller = Thread.currentThread();
@@ -64,7 +67,10 @@ final class Coroutine {
         return true;
     }
 
-    /** The work's processor time. The work cannot block, so this time reveals every hang, and does not grow on a busy machine. */
+    /**
+     * The work's processor time. The work cannot block, so this time reveals every hang, and does
+     * not grow on a busy machine.
+     */
     private long usedNanos() {
         return Math.max(0, THREADS.getThreadCpuTime(thread.threadId()));
     }

@@ -43,7 +43,10 @@ final class SystemCalls {
     private static final int ERRORS_KEPT = 1 << 16;
     private static final int LAST_ERROR_LINES = 5;
 
-    /** A loop that only reads the clock would never end, so after this many reads, each further read advances the clock. */
+    /**
+     * A loop that only reads the clock would never end, so after this many reads, each further read
+     * advances the clock.
+     */
     private static final int FREE_CLOCK_READS = 200_000;
 
     private static final long CLOCK_READ_NANOS = 10_000;

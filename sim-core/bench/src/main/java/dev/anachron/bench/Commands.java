@@ -13,8 +13,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * How long commands take on the clock, from the start of the launcher to their end. Short ones alternate
- * with a command that does less, long ones with a bare queue.
+ * How long commands take on the clock, from the start of the launcher to their end. Short ones
+ * alternate with a command that does less, long ones with a bare queue.
  */
 final class Commands {
     private static final int SHORT_ROUNDS = 11;

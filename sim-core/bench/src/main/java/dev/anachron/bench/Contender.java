@@ -8,8 +8,8 @@ import umontreal.ssj.simevents.eventlist.RedblackTree;
 import umontreal.ssj.simevents.eventlist.SplayTree;
 
 /**
- * Who runs against whom. SSJ (L'Ecuyer, Université de Montréal) comes with five event lists, of which
- * the splay tree is the default and another may be the best for a number of pending events.
+ * Who runs against whom. SSJ (L'Ecuyer, Université de Montréal) comes with five event lists, of
+ * which the splay tree is the default and another may be the best for a number of pending events.
  */
 public enum Contender {
     /** The shipped engine. */

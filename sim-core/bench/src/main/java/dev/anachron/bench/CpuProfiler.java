@@ -13,9 +13,9 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * Seconds of processor time that the whole process takes for each second that passes: below one when
- * others want the processor too, above one when the collector or the compiler works beside us. What is
- * divided by it counts per processor second.
+ * Seconds of processor time that the whole process takes for each second that passes: below one
+ * when others want the processor too, above one when the collector or the compiler works beside us.
+ * What is divided by it counts per processor second.
  */
 public final class CpuProfiler implements InternalProfiler {
     static final String LABEL = "cpu";

@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.util.function.LongSupplier;
 
 /**
- * What it costs to fold every event into the run's fingerprint. The same run with and without it alternate in short
- * turns, because on shared cores two Javas differ by more than this cost.
+ * What it costs to fold every event into the run's fingerprint. The same run with and without it
+ * alternate in short turns, because on shared cores two Javas differ by more than this cost.
  */
 enum DigestCost {
     PP20("pp20"),

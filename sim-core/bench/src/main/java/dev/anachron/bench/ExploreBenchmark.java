@@ -17,7 +17,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** All that can happen to three Raft nodes with two timeouts and a crash. The score is states a second. */
+/**
+ * All that can happen to three Raft nodes with two timeouts and a crash. The score is states a
+ * second.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @Fork(

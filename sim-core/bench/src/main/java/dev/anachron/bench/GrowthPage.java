@@ -14,8 +14,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 
 /**
- * Growth as a table and as a picture. The picture shows everything as a multiple of the smallest size,
- * so that time and messages share an axis; what does not grow lies on the flat line.
+ * Growth as a table and as a picture. The picture shows everything as a multiple of the smallest
+ * size, so that time and messages share an axis; what does not grow lies on the flat line.
  */
 final class GrowthPage {
     private static final double TOP = 1000;

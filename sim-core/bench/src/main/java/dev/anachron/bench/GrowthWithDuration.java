@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** How the cost of {@code anachron run} grows with the duration, for the scenarios in {@code durations}. Each run is a whole process. */
+/**
+ * How the cost of {@code anachron run} grows with the duration, for the scenarios in
+ * {@code durations}. Each run is a whole process.
+ */
 final class GrowthWithDuration {
     private static final Path SCENARIOS = Path.of("sim-core", "bench", "durations");
     private static final int SHORT_SECONDS = 3;
@@ -55,7 +58,10 @@ final class GrowthWithDuration {
         return new Cost(Long.parseLong(figures[0]) / 1e9, Long.parseLong(figures[1]));
     }
 
-    /** Runs a file for some seconds, and prints the nanoseconds of processor time and the bytes of the history. */
+    /**
+     * Runs a file for some seconds, and prints the nanoseconds of processor time and the bytes of
+     * the history.
+     */
     public static void main(String[] args) throws IOException {
         Path folder = Files.createTempDirectory("anachron-durations");
         String[] command = {

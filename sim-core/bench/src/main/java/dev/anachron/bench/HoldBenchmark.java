@@ -13,8 +13,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * The hold model (Vaucher and Duval, 1975): with so many pending, take the earliest event and schedule
- * one later. The score is nanoseconds an event.
+ * The hold model (Vaucher and Duval, 1975): with so many pending, take the earliest event and
+ * schedule one later. The score is nanoseconds an event.
  *
  * <p>SSJ's linked list searches from the end: with a million pending it would never be filled.
  */

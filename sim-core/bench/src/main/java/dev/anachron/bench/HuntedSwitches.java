@@ -8,7 +8,10 @@ import dev.anachron.sweep.Design.Part;
 
 import java.util.List;
 
-/** Ends with exit code 1 unless a hunt finds each bug switch, except those that the manual names as missed. */
+/**
+ * Ends with exit code 1 unless a hunt finds each bug switch, except those that the manual names as
+ * missed.
+ */
 public final class HuntedSwitches {
     private static final List<String> MISSED = List.of(
             "raft refuse-pre-vote-while-leader-is-known",

@@ -15,11 +15,12 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Measures the processor time until a hunt finds each bug switch, by a promise or by a rule. It prints a row of a
- * table for each.
+ * Measures the processor time until a hunt finds each bug switch, by a promise or by a rule. It
+ * prints a row of a table for each.
  *
- * <p>Arguments: the seconds for each hunt, and a pattern for rows of {@code mistakes.txt} such as {@code 'raft .*'}. The correct
- * set-ups of a protocol ({@code 'raft none'}) share the seconds; a finding in one of them ends with exit code 1.
+ * <p>Arguments: the seconds for each hunt, and a pattern for rows of {@code mistakes.txt} such as
+ * {@code 'raft .*'}. The correct set-ups of a protocol ({@code 'raft none'}) share the seconds; a
+ * finding in one of them ends with exit code 1.
  */
 public final class Hunting {
 

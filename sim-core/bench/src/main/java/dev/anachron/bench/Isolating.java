@@ -14,16 +14,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges histories of transactions from a file, as a user does, with the start of the program. Peers
- * judge the same files, alternately with ours: AWDIT if the environment names its program in
+ * Judges histories of transactions from a file, as a user does, with the start of the program.
+ * Peers judge the same files, alternately with ours: AWDIT if the environment names its program in
  * {@code AWDIT}, and Plume if it names its jar in {@code PLUME}.
  */
 final class Isolating {
     private static final int ROUNDS = 3;
     private static final Size MILLION = new Size(1_000_000, 50, 100_000, 2);
     /**
-     * Operations of histories by AWDIT's generator, whose time grows with the square of this. Plume judges
-     * the short one only; it needs minutes for the other.
+     * Operations of histories by AWDIT's generator, whose time grows with the square of this. Plume
+     * judges the short one only; it needs minutes for the other.
      */
     private static final int SHORT = 20_000;
 
@@ -78,7 +78,9 @@ final class Isolating {
         return table.toString();
     }
 
-    /** Histories by AWDIT's own generator, with Plume's names of the levels if it judges them, too. */
+    /**
+     * Histories by AWDIT's own generator, with Plume's names of the levels if it judges them, too.
+     */
     private void generated(
             String program, int operations, @Nullable String atomic, @Nullable String causal)
             throws IOException {

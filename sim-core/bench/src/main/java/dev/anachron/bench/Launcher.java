@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** Starts {@code ./anachron} as a user does, in a folder and with a cache of its own, and reads the clock. */
+/**
+ * Starts {@code ./anachron} as a user does, in a folder and with a cache of its own, and reads the
+ * clock.
+ */
 final class Launcher implements AutoCloseable {
     static final String SCENARIO = "dethroned-leader";
     /** A part of the last line of the answers. */

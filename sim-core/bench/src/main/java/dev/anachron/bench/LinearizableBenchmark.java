@@ -22,7 +22,9 @@ import org.openjdk.jmh.annotations.State;
         value = 3,
         jvmArgsAppend = {"-XX:+UseSerialGC", "-Xms2g", "-Xmx2g"})
 public class LinearizableBenchmark {
-    /** The baseline remembers at most so many configurations, about as many as fit into the heap. */
+    /**
+     * The baseline remembers at most so many configurations, about as many as fit into the heap.
+     */
     private static final int PATIENCE = 200_000;
 
     @Param({"1000", "10000", "100000", "1000000"})

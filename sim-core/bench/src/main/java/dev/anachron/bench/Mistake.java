@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  *
  * @param bug {@code none} for a correct protocol
  * @param nodes their number, and other keys of the cluster
- * @param clients the keys of each client; {@code BUG} stands for a switch of the workload, and {@code -} for no clients
+ * @param clients the keys of each client; {@code BUG} stands for a switch of the workload, and
+ *     {@code -} for no clients
  */
 record Mistake(
         String protocol, String bug, String nodes, String settings, String clients, String expect) {

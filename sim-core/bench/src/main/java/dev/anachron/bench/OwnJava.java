@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures in a Java of its own, with the serial collector, so that no measurement finds the code as
- * another has warmed it up, or the heap as another has left it.
+ * Measures in a Java of its own, with the serial collector, so that no measurement finds the code
+ * as another has warmed it up, or the heap as another has left it.
  */
 final class OwnJava {
     private static final List<String> HEAP = List.of("-XX:+UseSerialGC", "-Xms3g", "-Xmx3g");

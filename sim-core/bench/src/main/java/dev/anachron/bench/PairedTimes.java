@@ -30,7 +30,10 @@ final class PairedTimes {
                 .add(new Pair(ownSeconds, otherSeconds));
     }
 
-    /** Medians; in brackets how many times as long the other took, which falls if the command gets slower. */
+    /**
+     * Medians; in brackets how many times as long the other took, which falls if the command gets
+     * slower.
+     */
     String markdown() {
         StringBuilder table = new StringBuilder(
                 "| `./anachron` | seconds | seconds of " + other + " |\n|---|---|---|\n");

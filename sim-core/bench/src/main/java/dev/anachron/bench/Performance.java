@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
- * Measures the tables of {@code docs/reference/benchmarks.md} and writes them there, between the markers
- * {@code <!-- NAME -->} and {@code <!-- /NAME -->}, and their pictures. The table of durations is in {@code docs/performance.md}.
+ * Measures the tables of {@code docs/reference/benchmarks.md} and writes them there, between the
+ * markers {@code <!-- NAME -->} and {@code <!-- /NAME -->}, and their pictures. The table of
+ * durations is in {@code docs/performance.md}.
  *
- * <p>Arguments: the folder {@code docs}, then what to measure: {@code kernel}, {@code growth}, {@code durations},
- * {@code commands}, {@code checkers}, {@code transactions}; without any, all of them. The exit code is 1
- * if a table or a row is clearly slower than the figures that were on the page.
+ * <p>Arguments: the folder {@code docs}, then what to measure: {@code kernel}, {@code growth},
+ * {@code durations}, {@code commands}, {@code checkers}, {@code transactions}; without any, all of
+ * them. The exit code is 1 if a table or a row is clearly slower than the figures that were on the
+ * page.
  */
 public final class Performance {
     static final String PAGE = "reference/benchmarks.md";

@@ -9,8 +9,8 @@ import dev.anachron.scenario.Setup;
 
 /**
  * Five nodes with twenty messages under way among them: whoever gets one sends a new one to another
- * node. The contenders do the same work and draw each delay from the same generator; ours goes through
- * the network layer, keeps the trace and folds it, the others only deliver.
+ * node. The contenders do the same work and draw each delay from the same generator; ours goes
+ * through the network layer, keeps the trace and folds it, the others only deliver.
  */
 final class PingPong {
     static final int NODES = BallGame.NODES;

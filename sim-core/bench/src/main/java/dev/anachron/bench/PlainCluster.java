@@ -29,8 +29,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Raft's nodes on the baseline simulator: what one would write to try a protocol out. No network model
- * but a delay and order, no faults, no trace, no digest, no history; so most of its time is the protocol's own.
+ * Raft's nodes on the baseline simulator: what one would write to try a protocol out. No network
+ * model but a delay and order, no faults, no trace, no digest, no history; so most of its time is
+ * the protocol's own.
  */
 final class PlainCluster {
     private static final long RETRY_NANOS = SimTime.millis(100);

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The search of Wing and Gong (1993) with the memory of Lowe (2017), key by key, as one would write it
- * down: the baseline for checkers. It says nothing of why a history is illegal.
+ * The search of Wing and Gong (1993) with the memory of Lowe (2017), key by key, as one would write
+ * it down: the baseline for checkers. It says nothing of why a history is illegal.
  */
 final class PlainSearch {
     /** What it found. */

@@ -4,8 +4,8 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * The baseline: the simulator that a Java programmer writes in ten minutes, correct and deterministic,
- * with a record and a lambda for each event.
+ * The baseline: the simulator that a Java programmer writes in ten minutes, correct and
+ * deterministic, with a record and a lambda for each event.
  */
 final class PlainSimulator {
     /** An action, its time, and its place among those of the same time. */

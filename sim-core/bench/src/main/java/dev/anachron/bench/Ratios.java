@@ -19,12 +19,12 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
  * Runs the benchmarks round after round, all contenders in each. Absolute figures drift with the
- * machine; so a ratio is taken within a round, per processor second, and the median over the rounds is
- * what to quote.
+ * machine; so a ratio is taken within a round, per processor second, and the median over the rounds
+ * is what to quote.
  *
  * <p>Its main method prints the tables as Markdown; {@link Performance} writes them into a page.
- * Arguments: the number of rounds (3), and milliseconds for each iteration (1000): two of measuring, and
- * before them two of warming up, or ten where there is much to compile.
+ * Arguments: the number of rounds (3), and milliseconds for each iteration (1000): two of
+ * measuring, and before them two of warming up, or ten where there is much to compile.
  */
 public final class Ratios {
     private static final int ITERATIONS = 2;

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Histories of clients that read and write without a pause, linearizable by construction: each operation
- * takes effect on a single copy at some instant between its call and its return, a millisecond or so
- * apart.
+ * Histories of clients that read and write without a pause, linearizable by construction: each
+ * operation takes effect on a single copy at some instant between its call and its return, a
+ * millisecond or so apart.
  */
 final class RegisterHistories {
     private static final int MICROS = 1_000;
@@ -42,8 +42,8 @@ final class RegisterHistories {
      * @param operations how many
      * @param clients how many clients; each always has one operation under way
      * @param keys how many registers
-     * @param swaps 0 for reads and writes of unique values; else a third of the operations compare and
-     *     set, and there are so many values
+     * @param swaps 0 for reads and writes of unique values; else a third of the operations compare
+     *     and set, and there are so many values
      * @param legal whether it is linearizable; else one read near the end returns the initial value
      */
     record Size(int operations, int clients, int keys, int swaps, boolean legal) {}

@@ -13,13 +13,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds out what has become slower than the figures on the page. It compares the ratios in brackets,
- * which say how many times as long a peer takes: nanoseconds drift with the machine far more than ratios.
+ * Finds out what has become slower than the figures on the page. It compares the ratios in
+ * brackets, which say how many times as long a peer takes: nanoseconds drift with the machine far
+ * more than ratios.
  *
- * <p>A single ratio also falls if its peer happens to be fast. If ours is slower, all ratios of a row fall.
+ * <p>A single ratio also falls if its peer happens to be fast. If ours is slower, all ratios of a
+ * row fall.
  */
 final class Slower {
-    /** The median of a table's ratios differs by less than a tenth between two measurements of one program. */
+    /**
+     * The median of a table's ratios differs by less than a tenth between two measurements of one
+     * program.
+     */
     private static final double TABLE_DRIFT = 0.10;
 
     /** On shared cores a single row differs by up to a third. */

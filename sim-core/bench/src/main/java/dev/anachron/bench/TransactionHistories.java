@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.StringJoiner;
 
 /**
- * Histories of a store that runs one transaction after the other, so they satisfy every level. Half of
- * the operations are writes.
+ * Histories of a store that runs one transaction after the other, so they satisfy every level. Half
+ * of the operations are writes.
  */
 final class TransactionHistories {
     /** A list gets no more items, so that reads of it stay short. */

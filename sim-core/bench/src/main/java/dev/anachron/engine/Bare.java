@@ -3,7 +3,9 @@ package dev.anachron.engine;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.Trace;
 
-/** Runs without a fingerprint, to measure what it costs. Only the engine's own package can do that. */
+/**
+ * Runs without a fingerprint, to measure what it costs. Only the engine's own package can do that.
+ */
 public final class Bare {
     private Bare() {}
 

@@ -10,8 +10,9 @@ import dev.anachron.engine.loop.Event;
 import dev.anachron.engine.loop.EventLoop;
 
 /**
- * Ping-pong with only the work that a run with a hash needs: our queue, a drawn delay, and the digest of each sending
- * and each delivery. It has no processes, outboxes or links, so no fault could strike it.
+ * Ping-pong with only the work that a run with a hash needs: our queue, a drawn delay, and the
+ * digest of each sending and each delivery. It has no processes, outboxes or links, so no fault
+ * could strike it.
  */
 public final class LeastPingPong {
     private record Ball(int to, long hop) implements Described {

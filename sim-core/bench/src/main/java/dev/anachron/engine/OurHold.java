@@ -8,8 +8,8 @@ import dev.anachron.engine.loop.Event;
 import dev.anachron.engine.loop.EventLoop;
 
 /**
- * The hold model on the engine's own event loop, each event folded into a digest by time and kind. Each pending event is an object, as
- * each message is in the engine.
+ * The hold model on the engine's own event loop, each event folded into a digest by time and kind.
+ * Each pending event is an object, as each message is in the engine.
  */
 public final class OurHold implements HoldModel {
     private static final int KINDS = 8;

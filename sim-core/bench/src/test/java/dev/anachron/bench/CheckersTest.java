@@ -11,7 +11,10 @@ import dev.anachron.history.History;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The checker and the plain search judge the same, and as the generator says. Nothing here is timed. */
+/**
+ * The checker and the plain search judge the same, and as the generator says. Nothing here is
+ * timed.
+ */
 class CheckersTest {
     @ParameterizedTest
     @CsvSource({

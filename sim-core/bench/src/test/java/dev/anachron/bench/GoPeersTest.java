@@ -16,7 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Peers in Go do the same work as ours. Without Go, only what becomes of their output is tested. */
+/**
+ * Peers in Go do the same work as ours. Without Go, only what becomes of their output is tested.
+ */
 class GoPeersTest {
     private static final Path BENCH = Path.of("");
 

@@ -17,7 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PerformanceTest {
     private static final String PAGE = "before\n<!-- a -->\nold\n<!-- /a -->\nafter\n";
 
-    /** Three times as many messages per commit for seven times as many nodes; twice as dear each. */
+    /**
+     * Three times as many messages per commit for seven times as many nodes; twice as dear each.
+     */
     private static final List<Grown> SIZES = List.of(
             new Grown(3, 10, 1000, 100, 600, 60_000, 90, 4_000),
             new Grown(21, 10, 1000, 100, 1_800, 360_000, 90, 4_000),

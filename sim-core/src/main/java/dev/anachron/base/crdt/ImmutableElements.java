@@ -11,8 +11,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elements of an {@link Rga}, in blocks that a changed copy shares up to its first change. Clients append, so the thousands of
- * states of a run differ only near their ends, and a block's text and hash are computed only once.
+ * The elements of an {@link Rga}, in blocks that a changed copy shares up to its first change.
+ * Clients append, so the thousands of states of a run differ only near their ends, and a block's
+ * text and hash are computed only once.
  */
 final class ImmutableElements extends AbstractList<Element> implements RandomAccess {
     private static final int BLOCK = 64;
@@ -65,7 +66,9 @@ final class ImmutableElements extends AbstractList<Element> implements RandomAcc
         return letters.toString();
     }
 
-    /** The items that are not erased: a text if there are some and all are texts, otherwise a list. */
+    /**
+     * The items that are not erased: a text if there are some and all are texts, otherwise a list.
+     */
     Value value() {
         Value known = value;
         if (known == null) {

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.BinaryOperator;
 
-/** Changes and merges immutable maps key by key. A result shares the memory of the entries that stay. */
+/**
+ * Changes and merges immutable maps key by key. A result shares the memory of the entries that
+ * stay.
+ */
 public final class Maps {
     private Maps() {}
 

@@ -16,8 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable AVL tree whose changed copies share all nodes but those on one path (Driscoll and others, "Making data
- * structures persistent", 1989). Messages and disks keep thousands of a replica's states, which differ in few keys.
+ * An immutable AVL tree whose changed copies share all nodes but those on one path (Driscoll and
+ * others, "Making data structures persistent", 1989). Messages and disks keep thousands of a
+ * replica's states, which differ in few keys.
  */
 @SuppressWarnings("JdkObsolete") // the records that hold it have published this type
 final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V>
@@ -78,7 +79,10 @@ final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V>
         }
     }
 
-    /** The entries, in order, that may differ in the other map: all but the subtrees that both maps share. */
+    /**
+     * The entries, in order, that may differ in the other map: all but the subtrees that both maps
+     * share.
+     */
     List<Map.Entry<K, V>> unshared(PersistentMap<K, V> other) {
         List<Map.Entry<K, V>> entries = new ArrayList<>();
         unshared(root, other, entries);

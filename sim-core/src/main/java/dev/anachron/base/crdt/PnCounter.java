@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A counter that grows and shrinks (RR-7506, section 3.1), made of two that only grow. With a
  * single one, the maximum of two counts would undo a subtraction.
  *
- * <p>A deletion records the counts that its replica has seen. They are subtracted once, however many replicas delete
- * them, and additions that it did not know stay.
+ * <p>A deletion records the counts that its replica has seen. They are subtracted once, however
+ * many replicas delete them, and additions that it did not know stay.
  *
  * @param changes how often each replica has added, since a sum of 0 does not show that
  * @param deleted the counts that deletions have seen; null before the first one
@@ -37,7 +37,10 @@ public record PnCounter(
                 additions.of(replica), subtractions.of(replica), changes.of(replica), deleted);
     }
 
-    /** Deletes the counts of an earlier state. As an operation, it must be applied after their additions. */
+    /**
+     * Deletes the counts of an earlier state. As an operation, it must be applied after their
+     * additions.
+     */
     public PnCounter without(PnCounter seen) {
         PnCounter counts = new PnCounter(seen.additions, seen.subtractions, seen.changes, null);
         return new PnCounter(additions, subtractions, changes, merged(deleted, counts));

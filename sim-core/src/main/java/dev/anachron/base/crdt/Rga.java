@@ -108,7 +108,10 @@ public record Rga(List<Element> elements) implements Crdt<Rga> {
                 .replacing(from, RgaMerge.of(elements.subList(from, elements.size()), incoming)));
     }
 
-    /** The lowest index below {@code before} that the incoming elements name as a predecessor. Their insertion changes nothing in front of it. */
+    /**
+     * The lowest index below {@code before} that the incoming elements name as a predecessor. Their
+     * insertion changes nothing in front of it.
+     */
     private int firstNamed(List<Element> others, int before) {
         Set<Version> named = new LinkedHashSet<>();
         others.forEach(element -> named.add(element.after));

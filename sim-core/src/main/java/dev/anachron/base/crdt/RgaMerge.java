@@ -8,17 +8,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Inserts many elements into an {@link Rga}. It links the elements, so that no insertion searches or moves the others. */
+/**
+ * Inserts many elements into an {@link Rga}. It links the elements, so that no insertion searches
+ * or moves the others.
+ */
 final class RgaMerge {
-    /** In place of an index into {@link #all}: before the first element, after the last one, or not present. */
+    /**
+     * In place of an index into {@link #all}: before the first element, after the last one, or not
+     * present.
+     */
     private static final int OUTSIDE = -1;
 
     private final List<Element> all;
 
-    /** The links: {@code next[0]} is the index of the first element, and {@code next[i + 1]} that of the element after {@code all.get(i)}. */
+    /**
+     * The links: {@code next[0]} is the index of the first element, and {@code next[i + 1]} that of
+     * the element after {@code all.get(i)}.
+     */
     private final int[] next;
 
-    /** The index in {@link #all} of each id that an incoming element has, or names as its predecessor. */
+    /**
+     * The index in {@link #all} of each id that an incoming element has, or names as its
+     * predecessor.
+     */
     private final Map<Version, Integer> places = new LinkedHashMap<>();
 
     private RgaMerge(List<Element> existing, List<Element> incoming) {
@@ -37,7 +49,10 @@ final class RgaMerge {
         }
     }
 
-    /** The existing sequence with the incoming elements, which must be sorted by id and may be in it already. */
+    /**
+     * The existing sequence with the incoming elements, which must be sorted by id and may be in it
+     * already.
+     */
     static List<Element> of(List<Element> existing, List<Element> incoming) {
         RgaMerge merge = new RgaMerge(existing, incoming);
         incoming.forEach(merge::mergeIn);

@@ -56,7 +56,9 @@ public sealed interface Update extends Described {
         }
     }
 
-    /** A deletion of the tags of a set, or the elements of a sequence, that its replica had seen. */
+    /**
+     * A deletion of the tags of a set, or the elements of a sequence, that its replica had seen.
+     */
     record Cleared(String key, List<Version> seen, Version time) implements Update {
         public Cleared {
             seen = List.copyOf(seen);

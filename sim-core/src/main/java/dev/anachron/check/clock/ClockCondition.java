@@ -33,7 +33,10 @@ public final class ClockCondition extends TraceChecker {
                         "has a greater time than whatever happened before it.");
     }
 
-    /** The first breach, or null. Comparing each event with its direct causes is enough, since the order of times is transitive. */
+    /**
+     * The first breach, or null. Comparing each event with its direct causes is enough, since the
+     * order of times is transitive.
+     */
     static @Nullable Verdict breach(List<Happening> all) {
         for (Happening happening : all) {
             for (Happening cause : happening.causes()) {

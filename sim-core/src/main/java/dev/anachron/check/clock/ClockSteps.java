@@ -5,7 +5,10 @@ import dev.anachron.check.Verdict.Evidence;
 
 import java.util.List;
 
-/** Lists the first events of nodes with logical clocks, each with its logical time, as steps of a story. */
+/**
+ * Lists the first events of nodes with logical clocks, each with its logical time, as steps of a
+ * story.
+ */
 public final class ClockSteps {
     /** More events would be too many to follow. */
     private static final int EVENTS_AT_MOST = 12;

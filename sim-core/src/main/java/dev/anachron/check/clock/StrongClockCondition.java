@@ -48,7 +48,10 @@ public final class StrongClockCondition extends TraceChecker {
                                 + " events, each has a greater time than those that happened before it, and than no other.");
     }
 
-    /** The first of another node's events that did not happen before this one; null if there is none. Its later events need no check. */
+    /**
+     * The first of another node's events that did not happen before this one; null if there is
+     * none. Its later events need no check.
+     */
     private static @Nullable Happening firstNotBefore(Happening happening, List<Happening> others) {
         int before = happening.past().getOrDefault(others.getFirst().node(), 0);
         boolean sameNode = others.getFirst().node().equals(happening.node());

@@ -99,7 +99,9 @@ public final class Convergence extends AbstractChecker {
     }
 
     private static @Nullable Operation firstDiffering(List<Operation> reads) {
-        return reads.stream().filter(read -> !read.value().equals(reads.getFirst().value())).findFirst()
+        return reads.stream()
+                .filter(read -> !read.value().equals(reads.getFirst().value()))
+                .findFirst()
                 .orElse(null);
     }
 

@@ -24,9 +24,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A session lasts as long as its client gives signs of life. The leader may end it only after it has led, and heard
- * nothing of the client, for the whole timeout. The checker looks at the messages that the leader got, not at what it
- * remembers of them.
+ * A session lasts as long as its client gives signs of life. The leader may end it only after it
+ * has led, and heard nothing of the client, for the whole timeout. The checker looks at the
+ * messages that the leader got, not at what it remembers of them.
  */
 public final class SessionLifetime extends TraceChecker {
     private static final String NOTHING = "Nothing to judge: no session ended by silence.";
@@ -48,7 +48,10 @@ public final class SessionLifetime extends TraceChecker {
     /** What each server has heard, and since when it leads. */
     private static final class Hearing {
         private final SortedMap<NodeId, Long> leadsSince = new TreeMap<>();
-        /** When a server last heard of a client or session. The key is both names, with a space between. */
+        /**
+         * When a server last heard of a client or session. The key is both names, with a space
+         * between.
+         */
         private final SortedMap<String, Long> heard = new TreeMap<>();
 
         void take(TraceEvent event) {
@@ -78,7 +81,10 @@ public final class SessionLifetime extends TraceChecker {
             heard.put(delivered.to() + " " + who, delivered.atNanos());
         }
 
-        /** Since when the leader has led without hearing of this session. A message of the client's earlier session does not count. */
+        /**
+         * Since when the leader has led without hearing of this session. A message of the client's
+         * earlier session does not count.
+         */
         long since(NodeId leader, String session) {
             long client = heard.getOrDefault(leader + " " + Znodes.client(session), 0L);
             long named = heard.getOrDefault(leader + " " + session, 0L);

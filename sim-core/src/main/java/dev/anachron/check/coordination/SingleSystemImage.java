@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ZooKeeper's single system image: whichever server answers a client, it sees the tree as the log made it, and no older
- * state than before. The checker executes the log by itself and compares.
+ * ZooKeeper's single system image: whichever server answers a client, it sees the tree as the log
+ * made it, and no older state than before. The checker executes the log by itself and compares.
  */
 public final class SingleSystemImage extends TraceChecker {
     private static final String NOTHING = "Nothing to judge: no client read the tree.";

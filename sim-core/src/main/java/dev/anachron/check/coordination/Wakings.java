@@ -11,7 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Lists the changes in a coordination service that fired watches, each with the clients that were notified. */
+/**
+ * Lists the changes in a coordination service that fired watches, each with the clients that were
+ * notified.
+ */
 public final class Wakings {
     /** In the order in which the first client was told. */
     public static final Dossier.Question<List<Waking>> OF = Wakings::of;

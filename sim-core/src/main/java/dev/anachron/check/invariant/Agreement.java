@@ -19,8 +19,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Agreement: no two nodes decide differently, in any instance of consensus. Byzantine nodes do not count (Lamport,
- * Shostak and Pease, 1982, condition IC1). A node that changes its own mind breaks {@link Integrity}.
+ * Agreement: no two nodes decide differently, in any instance of consensus. Byzantine nodes do not
+ * count (Lamport, Shostak and Pease, 1982, condition IC1). A node that changes its own mind breaks
+ * {@link Integrity}.
  */
 public final class Agreement extends Invariant {
     static final String NO_DECISION = "no node noted a decision";

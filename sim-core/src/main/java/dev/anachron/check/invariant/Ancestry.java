@@ -29,7 +29,8 @@ final class Ancestry {
      * A version that was computed from others, such as a sum.
      *
      * @param place the number of such versions that were made before
-     * @param shortcuts ancestors that lead to the same overwriting versions as the sources, in fewer steps
+     * @param shortcuts ancestors that lead to the same overwriting versions as the sources, in
+     *     fewer steps
      */
     private record Computed(int place, List<Version> sources, List<Version> shortcuts) {}
 
@@ -55,7 +56,9 @@ final class Ancestry {
                 write.version(), new Computed(computed.size(), sources, List.copyOf(shortcuts)));
     }
 
-    /** The versions from which one was computed; null if it overwrites all older versions instead. */
+    /**
+     * The versions from which one was computed; null if it overwrites all older versions instead.
+     */
     @Nullable
     List<Version> sources(Version version) {
         Computed known = computed.get(version);

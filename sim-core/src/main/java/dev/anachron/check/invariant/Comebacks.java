@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The versions that nodes of a store without a leader found on their disks when they started again.
- * The versions were on the disk since the crash, so a checker can look them up here when it comes to the
- * crash.
+ * The versions were on the disk since the crash, so a checker can look them up here when it comes
+ * to the crash.
  */
 final class Comebacks {
     private final SortedMap<NodeId, List<ReportedState>> byNode = new TreeMap<>();
@@ -70,7 +70,9 @@ final class Comebacks {
         }
     }
 
-    /** Adds a fact. A node reports all versions at the same instant, before it handles any input. */
+    /**
+     * Adds a fact. A node reports all versions at the same instant, before it handles any input.
+     */
     private static void take(Noted noted, ReportedState state) {
         if (state.atNanos < 0) {
             state.atNanos = noted.atNanos();

@@ -16,9 +16,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each write to a store without a leader a version of its own. A node whose disk has lost its counter uses versions
- * again, while other replicas still hold the earlier writes. The first write keeps its version, and each later one gets a
- * substitute. It takes the facts in the order of the trace, so a version always means a write that was made before.
+ * Gives each write to a store without a leader a version of its own. A node whose disk has lost its
+ * counter uses versions again, while other replicas still hold the earlier writes. The first write
+ * keeps its version, and each later one gets a substitute. It takes the facts in the order of the
+ * trace, so a version always means a write that was made before.
  */
 final class DistinctVersions {
     private final WriteOrder order;
@@ -45,7 +46,9 @@ final class DistinctVersions {
                         written.value(),
                         madeOf == null
                                 ? null
-                                : madeOf.stream().map(source -> sourceOf(written, source)).toList());
+                                : madeOf.stream()
+                                        .map(source -> sourceOf(written, source))
+                                        .toList());
         List<Version> earlier = uses.computeIfAbsent(written.version(), _ -> new ArrayList<>());
         Write first = order.find(written.version());
         Write write = earlier.isEmpty() && first != null
@@ -128,7 +131,10 @@ final class DistinctVersions {
         return writes.get(distinct);
     }
 
-    /** Whether the second of two distinct versions is newer, by the rule of {@link WriteOrder#precedes}. */
+    /**
+     * Whether the second of two distinct versions is newer, by the rule of
+     * {@link WriteOrder#precedes}.
+     */
     boolean precedes(Version older, Version newer) {
         Write first = writes.get(older);
         Write second = writes.get(newer);
@@ -140,7 +146,10 @@ final class DistinctVersions {
                         && first.what().version().compareTo(second.what().version()) < 0);
     }
 
-    /** Whether a version has a place in the one order of the writes. With substitutes, {@link #precedes} is not transitive. */
+    /**
+     * Whether a version has a place in the one order of the writes. With substitutes,
+     * {@link #precedes} is not transitive.
+     */
     boolean isRanked(Version distinct) {
         Write write = writes.get(distinct);
         return write != null && !isSubstitute(write);

@@ -27,16 +27,16 @@ import java.util.stream.Stream;
 
 /**
  * Durability: no acknowledged write is lost. This covers writes, additions, successful
- * compare-and-sets and transactions. Such a change is lost if, at the end of the run, no correct replica has it or a
- * version that overwrote it, and none will get it back. That is the case if it is on no disk of a
- * node that is down, no node keeps it for another one, and every node that still has it will
- * replace it by the log of a later epoch. Its place in the log does not matter.
+ * compare-and-sets and transactions. Such a change is lost if, at the end of the run, no correct
+ * replica has it or a version that overwrote it, and none will get it back. That is the case if it
+ * is on no disk of a node that is down, no node keeps it for another one, and every node that still
+ * has it will replace it by the log of a later epoch. Its place in the log does not matter.
  *
  * <p>Unless the nodes are known to note every copy, a change is also lost if {@linkplain
  * ObservedLosses reads prove that}.
  *
- * <p>A participant that has voted for a transaction and will still learn of its commit counts as having its writes. An
- * entry that only a backup has, and the primary lacks, does not count.
+ * <p>A participant that has voted for a transaction and will still learn of its commit counts as
+ * having its writes. An entry that only a backup has, and the primary lacks, does not count.
  */
 public final class Durability extends TraceChecker {
     /** A verdict names at most this many lost writes. */
@@ -101,7 +101,10 @@ public final class Durability extends TraceChecker {
                 .map(loss -> new Missing(loss.write(), Objects.requireNonNull(loss.read())));
     }
 
-    /** Explains why a write that a read lacks is not lost. Without a leader, a removal spares the versions that it has not seen. */
+    /**
+     * Explains why a write that a read lacks is not lost. Without a leader, a removal spares the
+     * versions that it has not seen.
+     */
     private static String whyKept(Missing missing, Dossier part) {
         Command command = missing.write().command();
         boolean removes = command instanceof Command.Remove;
@@ -115,7 +118,10 @@ public final class Durability extends TraceChecker {
         return "By the facts of the nodes, that read was only stale.";
     }
 
-    /** Whether the write had not reached all replicas when the read began. A final read has no such excuse. */
+    /**
+     * Whether the write had not reached all replicas when the read began. A final read has no such
+     * excuse.
+     */
     private static boolean wasStillSpreading(Missing missing, Dossier part) {
         Operation read = missing.read();
         return !part.history().isFinal(read)

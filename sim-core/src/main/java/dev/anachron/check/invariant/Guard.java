@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Checks all safety properties of a replicated log at once, event by event, during a run or after it. */
+/**
+ * Checks all safety properties of a replicated log at once, event by event, during a run or after
+ * it.
+ */
 public final class Guard {
     /** The properties that are checked together; all others are checked alone. */
     static final List<Invariant> INVARIANTS = List.of(
@@ -44,7 +47,10 @@ public final class Guard {
     /** A property that was broken, with the verdict. */
     public record Breach(Promise promise, Verdict verdict) {}
 
-    /** By kind of fact, the properties that watch it. Transient fields are ignored when an exhaustive search compares two states. */
+    /**
+     * By kind of fact, the properties that watch it. Transient fields are ignored when an
+     * exhaustive search compares two states.
+     */
     private final transient ByFact<Property[]> watching = new ByFact<>();
 
     private final transient Function<Fact, Property[]> findWatchers = this::watchers;
@@ -59,7 +65,9 @@ public final class Guard {
     /** A guard of those properties that are among these promises. */
     public Guard(Collection<? extends Subject> promises) {
         this(
-                INVARIANTS.stream().filter(invariant -> promises.contains(invariant.promise)).toList(),
+                INVARIANTS.stream()
+                        .filter(invariant -> promises.contains(invariant.promise))
+                        .toList(),
                 new LogStates(true));
     }
 
@@ -77,7 +85,10 @@ public final class Guard {
                         .anyMatch(invariant -> invariant.concerns(noted.fact()));
     }
 
-    /** Checks the next event. Returns the first property that it breaks, or null. A broken one is not checked again. */
+    /**
+     * Checks the next event. Returns the first property that it breaks, or null. A broken one is
+     * not checked again.
+     */
     public @Nullable Breach see(Insight event) {
         Breach first = null;
         if (event instanceof Noted noted) {
@@ -99,14 +110,20 @@ public final class Guard {
         properties.forEach(property -> nodes.forEach(property.watch::turnedByzantine));
     }
 
-    /** A property is undecided if it only seems broken in a log whose facts contradict each other. */
+    /**
+     * A property is undecided if it only seems broken in a log whose facts contradict each other.
+     */
     private Breach breach(Property property) {
         Verdict verdict = property.verdict();
-        BrokenRule contradiction =
-                contradictions.of(verdict.evidence().stream().flatMap(piece -> piece.parties().stream()).toList());
+        BrokenRule contradiction = contradictions.of(verdict.evidence().stream()
+                .flatMap(piece -> piece.parties().stream())
+                .toList());
         // A gap in a log both contradicts the facts and breaks the property, so its verdict stays.
         boolean isSameFact = contradiction != null
-                && verdict.evidence().stream().map(Evidence::noted).toList().equals(contradiction.facts());
+                && verdict.evidence().stream()
+                        .map(Evidence::noted)
+                        .toList()
+                        .equals(contradiction.facts());
         if (contradiction == null || !(isSameFact || property.invariant.readsLogs())) {
             return new Breach(property.invariant.promise, verdict);
         }
@@ -144,7 +161,10 @@ public final class Guard {
         private final Watch watch;
         private @Nullable Verdict broken;
 
-        /** The number of facts that tested the property. It decides no breach, so a search does not compare it. */
+        /**
+         * The number of facts that tested the property. It decides no breach, so a search does not
+         * compare it.
+         */
         private transient long facts;
 
         Property(Invariant invariant) {

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Judges a finished run by one {@link Invariant}. The safety properties of a replicated log all need
- * the same states of nodes, so one pass over a run checks all of them. If a long trace is in a file,
- * each is checked by itself: the state of each grows with the log, and only one should be in memory
- * at a time.
+ * Judges a finished run by one {@link Invariant}. The safety properties of a replicated log all
+ * need the same states of nodes, so one pass over a run checks all of them. If a long trace is in a
+ * file, each is checked by itself: the state of each grows with the log, and only one should be in
+ * memory at a time.
  */
 public final class InvariantChecker extends TraceChecker {
 

@@ -21,17 +21,24 @@ import java.util.TreeSet;
  * {@linkplain Ancestry#keeps keeps} them. A search for lost versions looks only at those that the
  * changes since the last search may concern.
  *
- * <p>Reference counts show which versions the copies include. Any other version remains only while an included one
- * overwrites it. Such versions are sorted by age, so that only the newest need another look.
+ * <p>Reference counts show which versions the copies include. Any other version remains only while
+ * an included one overwrites it. Such versions are sorted by age, so that only the newest need
+ * another look.
  */
 final class KeptVersions {
     private final DistinctVersions versions;
     private final Ancestry ancestry;
 
-    /** By included version, the number of its copies and of the included versions that were computed from it. */
+    /**
+     * By included version, the number of its copies and of the included versions that were computed
+     * from it.
+     */
     private final Map<Version, Integer> references = new LinkedHashMap<>();
 
-    /** Counted later, since a replica often drops a version just before it takes one with the same ancestors. */
+    /**
+     * Counted later, since a replica often drops a version just before it takes one with the same
+     * ancestors.
+     */
     private final Deque<Version> released = new ArrayDeque<>();
 
     private final Overwriters overwriters;

@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Tells {@link Termination} whether faults that lasted to the end of the run excuse a missing decision. No protocol can decide across a cut link. */
+/**
+ * Tells {@link Termination} whether faults that lasted to the end of the run excuse a missing
+ * decision. No protocol can decide across a cut link.
+ */
 final class LastingFaults {
 
     private final List<NodeId> nodes;
@@ -28,7 +31,10 @@ final class LastingFaults {
     private final Set<NodeId> paused = new TreeSet<>();
     private final Set<NodeId> disturbed = new TreeSet<>();
 
-    /** The links on which nothing arrived any more, each with the first message that a fault dropped. */
+    /**
+     * The links on which nothing arrived any more, each with the first message that a fault
+     * dropped.
+     */
     private final Map<List<NodeId>, Long> cutLinks = new LinkedHashMap<>();
 
     LastingFaults(Dossier part, long lastFaultNanos) {
@@ -88,7 +94,10 @@ final class LastingFaults {
         return disturbed.contains(node) || paused.stream().anyMatch(nodes::contains);
     }
 
-    /** Whether the lasting faults paused this client or a node, or cut a link between nodes. A client's link counts only in a partition. */
+    /**
+     * Whether the lasting faults paused this client or a node, or cut a link between nodes. A
+     * client's link counts only in a partition.
+     */
     boolean mayBlock(NodeId client) {
         Predicate<NodeId> needed =
                 party -> nodes.contains(party) || party.owner().equals(client.owner());

@@ -28,7 +28,10 @@ final class LogCopy {
     /** The snapshots that this node took or received. */
     private final Map<Version, Executed> ownSnapshots = new LinkedHashMap<>();
 
-    /** The node's log. It is not told of snapshots, since the entries that they replace still show which changes the node has. */
+    /**
+     * The node's log. It is not told of snapshots, since the entries that they replace still show
+     * which changes the node has.
+     */
     private final LogState logState = new LogState(true);
 
     private @Nullable Executed state;
@@ -42,8 +45,8 @@ final class LogCopy {
     private boolean notedEntry;
     private boolean up = true;
     /**
-     * Whether the node has recorded any fact since its last start. If not, another crash leaves the disk
-     * as it was.
+     * Whether the node has recorded any fact since its last start. If not, another crash leaves the
+     * disk as it was.
      */
     private boolean notedSinceStart;
 
@@ -193,7 +196,10 @@ final class LogCopy {
         return entry == null ? null : entry.content();
     }
 
-    /** The ballot in which the node accepted this content for the entry's position; -1 if it has another content there. */
+    /**
+     * The ballot in which the node accepted this content for the entry's position; -1 if it has
+     * another content there.
+     */
     long accepted(Fact.Append change) {
         Fact.Append entry = log().get(change.entry().position());
         return entry == null ? -1 : entry.entry().epoch();

@@ -42,7 +42,10 @@ final class Overwriters {
         }
     }
 
-    /** Whether one of these versions began after the write was acknowledged. This is enough to overwrite it, with or without ranks. */
+    /**
+     * Whether one of these versions began after the write was acknowledged. This is enough to
+     * overwrite it, with or without ranks.
+     */
     boolean overwriteByTime(Write write) {
         return !byBegin.isEmpty() && write.committedNanos() < byBegin.last().beganNanos();
     }

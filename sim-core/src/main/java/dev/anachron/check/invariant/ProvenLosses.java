@@ -18,7 +18,10 @@ import dev.anachron.trace.Trace;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The acknowledged writes of one shard that are lost for good, by the facts of its nodes or by its reads. */
+/**
+ * The acknowledged writes of one shard that are lost for good, by the facts of its nodes or by its
+ * reads.
+ */
 public final class ProvenLosses {
     private static final Retained<List<Operation>> BY_FACTS = ProvenLosses::findByFacts;
     private static final Question<List<Missing>> BY_READS = ProvenLosses::findByReads;
@@ -81,7 +84,9 @@ public final class ProvenLosses {
             return List.of();
         }
         Remains remains = part.answer(REMAINS);
-        return BindingWrites.of(part).stream().filter(write -> !remains.has(write)).toList();
+        return BindingWrites.of(part).stream()
+                .filter(write -> !remains.has(write))
+                .toList();
     }
 
     /** A read asks few copies, so it cannot overrule facts that show them all. */

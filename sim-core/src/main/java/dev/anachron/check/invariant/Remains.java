@@ -2,7 +2,10 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.history.Operation;
 
-/** Tells {@link Durability} which changes survive at the end of a run, on nodes that are up and on the disks of nodes that are down. */
+/**
+ * Tells {@link Durability} which changes survive at the end of a run, on nodes that are up and on
+ * the disks of nodes that are down.
+ */
 interface Remains {
     /** Whether an acknowledged change, or something that overwrote it, is there and will remain. */
     boolean has(Operation write);

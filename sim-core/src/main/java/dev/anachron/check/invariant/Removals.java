@@ -24,8 +24,8 @@ final class Removals {
     }
 
     /**
-     * Whether a change is an insertion that a later removal has replaced, or a removal whose item no
-     * copy has.
+     * Whether a change is an insertion that a later removal has replaced, or a removal whose item
+     * no copy has.
      *
      * @param copies the values of the set that nodes hold now
      */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * State Machine Safety: no two nodes ever apply different entries at the same index. Each node
- * applies indexes without a gap. After a crash it begins at 1 again, or after the state on its disk if
- * it has no log. A snapshot never takes it back.
+ * applies indexes without a gap. After a crash it begins at 1 again, or after the state on its disk
+ * if it has no log. A snapshot never takes it back.
  */
 public final class StateMachineSafety extends Invariant {
     public StateMachineSafety() {

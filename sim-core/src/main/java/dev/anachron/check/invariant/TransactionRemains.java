@@ -43,7 +43,9 @@ final class TransactionRemains implements Remains {
     /** The writes that a transaction's client was told of. */
     static List<Action> writes(Operation operation) {
         return operation.value() instanceof Value.Actions done
-                ? done.actions().stream().filter(action -> action.kind().writes()).toList()
+                ? done.actions().stream()
+                        .filter(action -> action.kind().writes())
+                        .toList()
                 : List.of();
     }
 

@@ -17,8 +17,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds acknowledged removals from a set whose items are there in the end. In an observed-remove set a removal concerns only
- * the insertions that its node has. So it counts only if the item was inserted once, and its node had shown the item before.
+ * Finds acknowledged removals from a set whose items are there in the end. In an observed-remove
+ * set a removal concerns only the insertions that its node has. So it counts only if the item was
+ * inserted once, and its node had shown the item before.
  */
 final class UndoneRemovals {
     private record Held(@Nullable NodeId node, Value item) {}

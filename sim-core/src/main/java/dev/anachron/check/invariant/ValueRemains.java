@@ -35,7 +35,8 @@ final class ValueRemains implements Remains {
     /**
      * Compares the changes of each object with its final values.
      *
-     * @param byVersions also knows changes that were lost and overwritten later, which no value shows
+     * @param byVersions also knows changes that were lost and overwritten later, which no value
+     *     shows
      */
     ValueRemains(FinalState state, Dossier part, Remains byVersions) {
         this.state = state;
@@ -74,7 +75,10 @@ final class ValueRemains implements Remains {
         return false;
     }
 
-    /** Marks the lost changes of one object. It skips a counter or collection that was overwritten or deleted, whose value proves nothing. */
+    /**
+     * Marks the lost changes of one object. It skips a counter or collection that was overwritten
+     * or deleted, whose value proves nothing.
+     */
     private void markLosses(History ofObject) {
         List<Operation> changes =
                 ofObject.operations().stream().filter(Operation::mayChange).toList();
@@ -114,7 +118,10 @@ final class ValueRemains implements Remains {
         }
     }
 
-    /** An item is lost if it is missing, and all requests to remove it had ended before its insertion began. */
+    /**
+     * An item is lost if it is missing, and all requests to remove it had ended before its
+     * insertion began.
+     */
     private void markLostInsertions(List<Operation> changes, List<Value> values) {
         Map<Value, Operation> lastRemovals = new LinkedHashMap<>();
         for (Operation change : changes) {
@@ -145,7 +152,10 @@ final class ValueRemains implements Remains {
         }
     }
 
-    /** A sum does not name its parts, so the fewest additions count as lost that explain the difference. */
+    /**
+     * A sum does not name its parts, so the fewest additions count as lost that explain the
+     * difference.
+     */
     private void markLostAdditions(List<Operation> changes, List<Value> values) {
         if (values.stream().allMatch(Value.NIL::equals)) {
             changes.forEach(change -> lost.set(change.id()));
@@ -195,7 +205,10 @@ final class ValueRemains implements Remains {
         }
     }
 
-    /** Of equal additions, the one that had least time to reach other nodes is most likely the lost one. */
+    /**
+     * Of equal additions, the one that had least time to reach other nodes is most likely the lost
+     * one.
+     */
     private long nanosUntilCrash(Operation addition) {
         return Stream.ofNullable(addition.servedBy())
                 .flatMap(node -> part.timeline().crashes(node, addition.invokedNanos()))
@@ -204,7 +217,10 @@ final class ValueRemains implements Remains {
                 .orElse(SimTime.NEVER);
     }
 
-    /** Whether an addition with this sign arrived twice, which would explain the difference as well as a loss. */
+    /**
+     * Whether an addition with this sign arrived twice, which would explain the difference as well
+     * as a loss.
+     */
     private boolean mayCountTwice(List<Operation> changes, int sign) {
         String key = changes.getFirst().command().key();
 

@@ -32,10 +32,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the acknowledged writes that remain in a store without a leader, by following each copy of each version through the
- * trace. A write remains as long as some node holds it, on its disk or as a hint for another node, or holds a version that
- * overwrote it. At the first instant at which no node does, the write is lost, and a later write does not make up for that.
- * For example, x=1 is lost if its only replica crashes without it on disk, even if a client then writes x=2.
+ * Finds the acknowledged writes that remain in a store without a leader, by following each copy of
+ * each version through the trace. A write remains as long as some node holds it, on its disk or as
+ * a hint for another node, or holds a version that overwrote it. At the first instant at which no
+ * node does, the write is lost, and a later write does not make up for that. For example, x=1 is
+ * lost if its only replica crashes without it on disk, even if a client then writes x=2.
  *
  * <p>A deletion need not be stored anywhere, but then no older version may be readable.
  */
@@ -49,7 +50,10 @@ final class VersionRemains implements Remains {
     private final Map<String, Map<NodeId, SortedSet<Version>>> replicated = new LinkedHashMap<>();
     /** By object, the deletions whose tombstones some node has dropped. */
     private final SortedMap<String, SortedSet<Version>> droppedDeletions = new TreeMap<>();
-    /** By node and object, the versions that the node holds as hints, each with the number of nodes that it is meant for. */
+    /**
+     * By node and object, the versions that the node holds as hints, each with the number of nodes
+     * that it is meant for.
+     */
     private final SortedMap<NodeId, SortedMap<String, SortedMap<Version, Integer>>> hinted =
             new TreeMap<>();
 
@@ -57,7 +61,10 @@ final class VersionRemains implements Remains {
     /** By node, the number of its crashes so far. */
     private final SortedMap<NodeId, Integer> crashes = new TreeMap<>();
 
-    /** By node, how many of its next {@link Fact.Stored} facts only repeat versions that were counted at its crash. */
+    /**
+     * By node, how many of its next {@link Fact.Stored} facts only repeat versions that were
+     * counted at its crash.
+     */
     private final Map<NodeId, Integer> repeatsToSkip = new LinkedHashMap<>();
 
     /** By object, the acknowledged versions that are not lost so far. */
@@ -65,10 +72,16 @@ final class VersionRemains implements Remains {
     /** The versions that vanished without being lost; see {@link #searchForLosses}. */
     private final NavigableSet<Version> excused = new TreeSet<>();
 
-    /** The objects of which a copy has vanished since the last search for losses. That copy may have been the last. */
+    /**
+     * The objects of which a copy has vanished since the last search for losses. That copy may have
+     * been the last.
+     */
     private final SortedSet<String> keysToSearch = new TreeSet<>();
 
-    /** The writes of each request. A retry is another write, and any of them keeps the client's change. */
+    /**
+     * The writes of each request. A retry is another write, and any of them keeps the client's
+     * change.
+     */
     private final Map<Request, List<Write>> attempts = new LinkedHashMap<>();
 
     private @Nullable Comebacks comebacks;
@@ -78,8 +91,8 @@ final class VersionRemains implements Remains {
     private boolean rolledBack;
 
     /**
-     * What a client asked for. The time of the call tells equal commands apart, except those that add an item: the item is
-     * the same, however late a retry adds it.
+     * What a client asked for. The time of the call tells equal commands apart, except those that
+     * add an item: the item is the same, however late a retry adds it.
      */
     private record Request(NodeId client, Command command, long invokedNanos) {
         static Request of(NodeId client, Command command, long invokedNanos) {
@@ -105,7 +118,10 @@ final class VersionRemains implements Remains {
         droppedDeletions.forEach(this::endDeletions);
     }
 
-    /** A deletion whose tombstone was dropped accounts for the versions that it deleted only if it is still in force at the end. */
+    /**
+     * A deletion whose tombstone was dropped accounts for the versions that it deleted only if it
+     * is still in force at the end.
+     */
     private void endDeletions(String key, SortedSet<Version> deletions) {
         KeptVersions ofKey = kept(key);
         List<Version> inForce = new ArrayList<>();
@@ -170,7 +186,10 @@ final class VersionRemains implements Remains {
         }
     }
 
-    /** Of the sums that a replica holds as siblings, only the greatest remains: the next addition to the counter goes on from it. */
+    /**
+     * Of the sums that a replica holds as siblings, only the greatest remains: the next addition to
+     * the counter goes on from it.
+     */
     private void keepGreatestSum(String key, SortedSet<Version> held) {
         Version greatest = null;
         long most = Long.MIN_VALUE;
@@ -216,8 +235,9 @@ final class VersionRemains implements Remains {
     }
 
     /**
-     * Excuses the versions that vanished only because a late retry replaced the version that had overwritten them. For
-     * example, x=2 overwrites x=1, and then a late retry of an older request replaces x=2: x=2 is lost, but x=1 is not.
+     * Excuses the versions that vanished only because a late retry replaced the version that had
+     * overwritten them. For example, x=2 overwrites x=1, and then a late retry of an older request
+     * replaces x=2: x=2 is lost, but x=1 is not.
      */
     private void excuseOverwritten(String key, List<Version> vanished) {
         vanished.stream()
@@ -312,7 +332,10 @@ final class VersionRemains implements Remains {
         }
     }
 
-    /** A proposer may complete the proposal of another one within its own. Only the later version is then acknowledged. */
+    /**
+     * A proposer may complete the proposal of another one within its own. Only the later version is
+     * then acknowledged.
+     */
     private void keepSources(Write write) {
         List<Version> madeOf = write.what().madeOf();
         for (Version version : madeOf == null ? List.<Version>of() : madeOf) {
@@ -408,7 +431,10 @@ final class VersionRemains implements Remains {
                 .computeIfAbsent(key, _ -> new TreeMap<>());
     }
 
-    /** A deletion without a tombstone is in force as long as no node that is up holds an older version. */
+    /**
+     * A deletion without a tombstone is in force as long as no node that is up holds an older
+     * version.
+     */
     private boolean isInForce(Version deletion, String key) {
         return copies(key, down).noneMatch(copy -> versions.precedes(copy, deletion));
     }

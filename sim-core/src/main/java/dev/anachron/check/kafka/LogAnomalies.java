@@ -22,8 +22,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds the anomalies of jepsen.tests.kafka that need no transactions, under their names there, and messages that were polled and then lost. Offsets may be sparse, and a poll
- * may be old. Committed offsets are not judged.
+ * Finds the anomalies of jepsen.tests.kafka that need no transactions, under their names there, and
+ * messages that were polled and then lost. Offsets may be sparse, and a poll may be old. Committed
+ * offsets are not judged.
  */
 final class LogAnomalies {
     private final History history;
@@ -175,7 +176,10 @@ final class LogAnomalies {
         return Optional.empty();
     }
 
-    /** A message is lost if the final polls lack it at every node. A node that did not answer may have what was polled before. */
+    /**
+     * A message is lost if the final polls lack it at every node. A node that did not answer may
+     * have what was polled before.
+     */
     private Optional<Verdict> lostMessage() {
         boolean allAnswered = history.operations().stream()
                 .noneMatch(operation -> history.isFinal(operation) && !operation.ok());

@@ -35,13 +35,19 @@ public final class CheckerRunner {
     private static final List<Promise> READ_ONLY_MODELS = List.of(
             Promise.CAUSAL, Promise.PRAM, Promise.MONOTONIC_READS, Promise.READ_YOUR_WRITES);
 
-    /** The checkers that run first: they take little time, and their violation decides the models that take long. */
+    /**
+     * The checkers that run first: they take little time, and their violation decides the models
+     * that take long.
+     */
     private static final List<Promise> RUN_FIRST =
             List.of(Promise.LINEARIZABLE, Promise.READ_YOUR_WRITES, Promise.MONOTONIC_READS);
 
     private static final long LONG_RUN_COST = 5_000_000;
 
-    /** A lower limit if a client's operations overlap: they need a search, which is not worth it just to explain a known verdict. */
+    /**
+     * A lower limit if a client's operations overlap: they need a search, which is not worth it
+     * just to explain a known verdict.
+     */
     private static final long LONG_COST_IF_OPEN = LONG_RUN_COST / 10;
 
     private static final Dossier.Question<Long> CLIENT_COUNT =
@@ -64,7 +70,9 @@ public final class CheckerRunner {
     private final Collection<? extends Subject> asked;
     private final Purpose purpose;
 
-    /** Whether the searches for an order would take long. Their cost is clients times operations. */
+    /**
+     * Whether the searches for an order would take long. Their cost is clients times operations.
+     */
     private final boolean isLong;
 
     private final Map<Promise, Verdict> verdicts = new LinkedHashMap<>();
@@ -83,7 +91,8 @@ public final class CheckerRunner {
 
     /** The verdicts of the checkers, in the same order. All of them are asked for. */
     public static Map<Promise, Verdict> judge(List<Checker> checkers, Dossier run) {
-        return withReasons(checkers, run, checkers.stream().map(Checker::promise).toList());
+        return withReasons(
+                checkers, run, checkers.stream().map(Checker::promise).toList());
     }
 
     /**
@@ -96,13 +105,19 @@ public final class CheckerRunner {
         return new CheckerRunner(run, asked, Purpose.READING).judgeAll(checkers);
     }
 
-    /** Finds the same verdicts for statistics, which need only the reasons of the promises that are asked for. */
+    /**
+     * Finds the same verdicts for statistics, which need only the reasons of the promises that are
+     * asked for.
+     */
     public static Map<Promise, Verdict> judge(
             List<Checker> checkers, Dossier run, Collection<? extends Subject> asked) {
         return new CheckerRunner(run, asked, Purpose.COUNTING).judgeAll(checkers);
     }
 
-    /** Finds the same verdicts for a hunt, which needs the proofs of violations, but no reason why a promise holds. */
+    /**
+     * Finds the same verdicts for a hunt, which needs the proofs of violations, but no reason why a
+     * promise holds.
+     */
     public static Map<Promise, Verdict> forHunt(List<Checker> checkers, Dossier run) {
         return new CheckerRunner(run, List.of(), Purpose.HUNTING).judgeAll(checkers);
     }
@@ -135,10 +150,15 @@ public final class CheckerRunner {
         return closed;
     }
 
-    /** Linearizability is about answers alone, so a weaker model refutes it only if it is violated without versions, too. */
+    /**
+     * Linearizability is about answers alone, so a weaker model refutes it only if it is violated
+     * without versions, too.
+     */
     private boolean answersViolate(List<Checker> checkers) {
         Dossier answers = Dossier.of(run.history()
-                .with(run.history().operations().stream().map(operation -> operation.with(Version.NONE)).toList()));
+                .with(run.history().operations().stream()
+                        .map(operation -> operation.with(Version.NONE))
+                        .toList()));
         return checkers.stream()
                 .filter(checker ->
                         Lattice.implied(Promise.LINEARIZABLE).contains(checker.promise()))
@@ -154,7 +174,10 @@ public final class CheckerRunner {
         return "It follows from " + stronger.key() + ", which holds.";
     }
 
-    /** Runs a checker. If a weaker model is broken and a proof is needless or slow, it returns unknown, which {@link #closed} replaces. */
+    /**
+     * Runs a checker. If a weaker model is broken and a proof is needless or slow, it returns
+     * unknown, which {@link #closed} replaces.
+     */
     private Verdict search(Checker checker) {
         if (!(checker instanceof OrderChecker order)) {
             return checker.judge(run);
@@ -174,7 +197,10 @@ public final class CheckerRunner {
         return (brief ? order.brief() : order).judge(run);
     }
 
-    /** Whether the checker's vector clocks would be too large. They have an entry for each connection and each change of unknown outcome. */
+    /**
+     * Whether the checker's vector clocks would be too large. They have an entry for each
+     * connection and each change of unknown outcome.
+     */
     private boolean hasManyChains(OrderChecker order, long limit) {
         Dependencies dependencies = Dependencies.of(run);
         return order.needsClocks()
@@ -182,7 +208,10 @@ public final class CheckerRunner {
                 && (long) dependencies.size() * dependencies.chains().length > limit;
     }
 
-    /** The verdict on a model that is known to hold. It counts as tested only if the history had a chance to break this very model. */
+    /**
+     * The verdict on a model that is known to hold. It counts as tested only if the history had a
+     * chance to break this very model.
+     */
     private Verdict confirm(Checker checker, String reason) {
         Promise model = checker.promise();
         boolean needsReason = purpose == Purpose.READING || asked.contains(model);
@@ -216,8 +245,8 @@ public final class CheckerRunner {
     }
 
     /**
-     * The models that need no check if this one holds. An order that explains the answers need not be
-     * the store's, by which the session guarantees are judged.
+     * The models that need no check if this one holds. An order that explains the answers need not
+     * be the store's, by which the session guarantees are judged.
      */
     private static List<Promise> impliedBy(Promise model, Dossier run) {
         return Lattice.implied(model).stream()
@@ -235,9 +264,10 @@ public final class CheckerRunner {
     }
 
     /**
-     * The verdicts and what follows from them. A linearizable history keeps every model, even if the store put the
-     * changes in another order than the linearization. Otherwise a breach of a weaker model is one of the stronger
-     * models too, and a history that keeps a stronger model keeps the weaker ones.
+     * The verdicts and what follows from them. A linearizable history keeps every model, even if
+     * the store put the changes in another order than the linearization. Otherwise a breach of a
+     * weaker model is one of the stronger models too, and a history that keeps a stronger model
+     * keeps the weaker ones.
      */
     public static Map<Promise, Verdict> closed(Map<Promise, Verdict> verdicts) {
         Map<Promise, Verdict> closed = new LinkedHashMap<>(verdicts);
@@ -258,7 +288,9 @@ public final class CheckerRunner {
         return inheritTested(closed);
     }
 
-    /** If a history could have broken a weaker model, it could have broken the stronger ones, too. */
+    /**
+     * If a history could have broken a weaker model, it could have broken the stronger ones, too.
+     */
     private static Map<Promise, Verdict> inheritTested(Map<Promise, Verdict> verdicts) {
         for (Level level : Lattice.LEVELS) {
             Verdict verdict = verdicts.get(level.promise());

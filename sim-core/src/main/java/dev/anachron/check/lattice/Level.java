@@ -21,8 +21,9 @@ public record Level(
         String source) {
 
     /**
-     * Bailis and others, "Highly available transactions", VLDB 2014, section 5; jepsen.io/consistency; for the
-     * levels that are not there, what follows from their implications.
+     * Bailis and others, "Highly available transactions", VLDB 2014, section 5;
+     * jepsen.io/consistency; for the levels that are not there, what follows from their
+     * implications.
      */
     public enum Availability {
         /** A client gets an answer if it reaches any replica. */

@@ -7,10 +7,10 @@ import dev.anachron.check.linearizability.JustInTimeSearch.Found;
 import java.util.List;
 
 /**
- * Searches for an order of one object's calls, keeping more and more configurations (candidate states) at once. This
- * is a beam search (Lowerre, 1976) whose last beam has no limit. For most legal histories, a single
- * configuration or a few are enough to find an order, even with many clients. To prove that a
- * history is illegal takes all configurations.
+ * Searches for an order of one object's calls, keeping more and more configurations (candidate
+ * states) at once. This is a beam search (Lowerre, 1976) whose last beam has no limit. For most
+ * legal histories, a single configuration or a few are enough to find an order, even with many
+ * clients. To prove that a history is illegal takes all configurations.
  */
 final class BeamSearch {
     private static final int TINY_WIDTH = 4;
@@ -18,7 +18,10 @@ final class BeamSearch {
     private static final int NARROW_WIDTH = 16;
     private static final int WIDEST = 256;
 
-    /** Before wider beams are tried, a search without limit may visit this many configurations per call. */
+    /**
+     * Before wider beams are tried, a search without limit may visit this many configurations per
+     * call.
+     */
     private static final int EASY_PER_CALL = 32;
 
     private static final int EASY_BASE = 1_000;

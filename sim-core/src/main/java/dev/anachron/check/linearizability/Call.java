@@ -35,7 +35,10 @@ record Call(
         return returnedNanos != SimTime.NEVER;
     }
 
-    /** Whether the call only observes: it does not change the object in any state that fits its result. */
+    /**
+     * Whether the call only observes: it does not change the object in any state that fits its
+     * result.
+     */
     boolean observes() {
         if (command instanceof Command.CompareAndSet cas) {
             return Value.of(false).equals(result)
@@ -44,7 +47,9 @@ record Call(
         return command.readsOnly() || (command.conditional() && Value.of(false).equals(result));
     }
 
-    /** The value that the call's answer shows the object to have had before; null if it shows none. */
+    /**
+     * The value that the call's answer shows the object to have had before; null if it shows none.
+     */
     @Nullable
     Value needs() {
         if (command instanceof Command.CompareAndSet cas) {
@@ -56,7 +61,10 @@ record Call(
         return command.readsOnly() ? result : null;
     }
 
-    /** This call as seen before its return: it may still have no effect, but if it has one, its answer is known. */
+    /**
+     * This call as seen before its return: it may still have no effect, but if it has one, its
+     * answer is known.
+     */
     Call pending() {
         return new Call(operation, command, result, invokedNanos, SimTime.NEVER);
     }

@@ -17,13 +17,16 @@ import java.util.stream.Stream;
  * @param entries the register's entries
  * @param entry the entry of the operation that returned
  * @param ownValue the value of that operation's cluster
- * @param otherValue the value of the cluster that contradicts the operation; equal to {@code ownValue} if the value was
- *     never written
+ * @param otherValue the value of the cluster that contradicts the operation; equal to
+ *     {@code ownValue} if the value was never written
  * @param from the first entry that can belong to the contradiction
  * @param to the end of the register's entries
  */
 record Clash(Entries entries, int entry, long ownValue, long otherValue, int from, int to) {
-    /** Up to this many operations, all are candidates for the proof. Of more, only {@link #keyEntries} are. */
+    /**
+     * Up to this many operations, all are candidates for the proof. Of more, only
+     * {@link #keyEntries} are.
+     */
     private static final int FULL_PROOF_LIMIT = 100;
 
     /** The operation that returned. */
@@ -52,7 +55,9 @@ record Clash(Entries entries, int entry, long ownValue, long otherValue, int fro
     /** Leaves out the reads of one value if the others contradict each other without them. */
     private List<Integer> withoutReads(
             long content, List<Integer> chosen, Predicate<List<Operation>> contradict) {
-        List<Integer> fewer = chosen.stream().filter(i -> entries.writes(i) || i == entry || entries.content(i) != content).toList();
+        List<Integer> fewer = chosen.stream()
+                .filter(i -> entries.writes(i) || i == entry || entries.content(i) != content)
+                .toList();
         return contradict.test(operationsAt(fewer)) ? fewer : chosen;
     }
 
@@ -67,7 +72,9 @@ record Clash(Entries entries, int entry, long ownValue, long otherValue, int fro
     private List<Integer> keyEntries(List<Integer> concerned) {
         NavigableSet<Integer> few = new TreeSet<>(List.of(entry));
         for (long content : new long[] {ownValue, otherValue}) {
-            List<Integer> cluster = concerned.stream().filter(i -> entries.content(i) == content).toList();
+            List<Integer> cluster = concerned.stream()
+                    .filter(i -> entries.content(i) == content)
+                    .toList();
             cluster.stream().filter(entries::writes).forEach(few::add);
             returnedInTime(cluster)
                     .min(Comparator.comparingLong(entries::answered))

@@ -43,7 +43,10 @@ final class ContradictingCalls {
     private final boolean onlyReadsAndWrites;
     private final boolean pastMayBeForgotten;
     private long budgetLeft;
-    /** Whether the contradiction starts at some moment, and holds for every value that the object may have held then. */
+    /**
+     * Whether the contradiction starts at some moment, and holds for every value that the object
+     * may have held then.
+     */
     private boolean pastForgotten;
 
     /** By call, whether its outcome is still part of the contradiction. */
@@ -72,7 +75,9 @@ final class ContradictingCalls {
      */
     static List<Call> within(EncodedCalls encoded, Found found) {
         List<Call> calls = encoded.calls();
-        long endNanos = calls.stream().filter(call -> call.operation() == found.stuck()).findFirst()
+        long endNanos = calls.stream()
+                .filter(call -> call.operation() == found.stuck())
+                .findFirst()
                 .orElseThrow()
                 .returnedNanos();
         List<Call> prefix = Call.binding(calls.stream()
@@ -123,7 +128,10 @@ final class ContradictingCalls {
         }
     }
 
-    /** Removes the outcomes of groups of calls, in ever smaller groups and the oldest first, so that late calls remain. */
+    /**
+     * Removes the outcomes of groups of calls, in ever smaller groups and the oldest first, so that
+     * late calls remain.
+     */
     private List<Call> shrink() {
         for (int size = remainingCalls().size() / 2; size > 1; size /= 2) {
             relaxGroups(size);

@@ -25,13 +25,22 @@ final class Effects {
 
     private static final int NOT_TRIED = -2;
     private static final int FEW = 8;
-    /** The steps of an effect are in an array as long as the states before them are not further apart than this. */
+    /**
+     * The steps of an effect are in an array as long as the states before them are not further
+     * apart than this.
+     */
     private static final int ARRAY_SPAN = 1 << 10;
 
-    /** Only states of this size count against the memory budget. The number of configurations limits smaller ones well enough. */
+    /**
+     * Only states of this size count against the memory budget. The number of configurations limits
+     * smaller ones well enough.
+     */
     private static final int LARGE_BYTES = 1 << 10;
 
-    /** The cache of distant steps ends here, at about 100 megabytes. Further ones are computed each time. */
+    /**
+     * The cache of distant steps ends here, at about 100 megabytes. Further ones are computed each
+     * time.
+     */
     private static final int DISTANT_AT_MOST = 4_000_000;
 
     /** Comparing items takes less time than copying and hashing them. */
@@ -50,13 +59,16 @@ final class Effects {
     private final List<Value> states = new ArrayList<>();
     private final Map<Effect, Integer> effectNumbers = new LinkedHashMap<>();
     private final List<Effect> effects = new ArrayList<>();
-    /** The cache: {@code steps[effect][state - firstState[effect]]} is the state after the effect. */
+    /**
+     * The cache: {@code steps[effect][state - firstState[effect]]} is the state after the effect.
+     */
     private int[][] steps = new int[8][];
 
     private int[] firstState = new int[8];
     /**
-     * The states after steps from all other states, plus one, by effect and state before. The search for an order of a
-     * queue meets millions of states, and tries each effect in a few of them.
+     * The states after steps from all other states, plus one, by effect and state before. The
+     * search for an order of a queue meets millions of states, and tries each effect in a few of
+     * them.
      */
     private final LongTable distantSteps = new LongTable();
 
@@ -90,7 +102,10 @@ final class Effects {
         this.set = SetStates.of(calls);
     }
 
-    /** Whether there are only reads and additions of numbers that are not negative, so that the value never decreases. */
+    /**
+     * Whether there are only reads and additions of numbers that are not negative, so that the
+     * value never decreases.
+     */
     boolean growing() {
         return growing;
     }

@@ -23,7 +23,10 @@ final class Entries {
     /** The content of a register before all writes. */
     static final long NOTHING = Long.MIN_VALUE;
 
-    /** Contents up to this number are codes for values that are not numbers, and for the few numbers that are this low. */
+    /**
+     * Contents up to this number are codes for values that are not numbers, and for the few numbers
+     * that are this low.
+     */
     private static final long LAST_CODE = Long.MIN_VALUE + Integer.MAX_VALUE;
 
     private static final int WRITES = 1;
@@ -35,7 +38,10 @@ final class Entries {
     private static final int FAILED = 8;
 
     private static final int FLAG_BITS = 4;
-    /** The longs of an entry: 0 its call, 1 its return, 2 its content, 3 its index in the history above the flag bits. */
+    /**
+     * The longs of an entry: 0 its call, 1 its return, 2 its content, 3 its index in the history
+     * above the flag bits.
+     */
     private static final int WIDTH = 4;
 
     private final ProgramOrder order;

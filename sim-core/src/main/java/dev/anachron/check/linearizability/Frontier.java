@@ -9,10 +9,12 @@ import java.util.Arrays;
  * <ul>
  *   <li>the state of the object;
  *   <li><em>done</em>, a bit for each slot of an open call: the call has taken effect;
- *   <li><em>free</em>, a bit for each slot: the call need not take effect any more, and can still return. This holds for a call that only
- *       observes, once its answer has fitted. It also holds for a write that was open when another write took effect: it may have happened
- *       just before that one, which overwrote it. Such a write may still take effect later;
- *   <li>for each kind of effect, the number of calls of unknown outcome that were used so far, several {@link PackedCounts} in a word.
+ *   <li><em>free</em>, a bit for each slot: the call need not take effect any more, and can still
+ *       return. This holds for a call that only observes, once its answer has fitted. It also holds
+ *       for a write that was open when another write took effect: it may have happened just before
+ *       that one, which overwrote it. Such a write may still take effect later;
+ *   <li>for each kind of effect, the number of calls of unknown outcome that were used so far,
+ *       several {@link PackedCounts} in a word.
  * </ul>
  *
  * A configuration covers another one if it allows every continuation that the other one allows.
@@ -31,7 +33,9 @@ final class Frontier {
     private long[] rows = new long[0];
     private int size;
     private int alive;
-    /** By state, its latest configuration; and by configuration, the previous one of the same state. */
+    /**
+     * By state, its latest configuration; and by configuration, the previous one of the same state.
+     */
     private int[] lastOfState = new int[0];
 
     private int[] previous = new int[0];

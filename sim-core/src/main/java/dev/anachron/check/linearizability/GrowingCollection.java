@@ -18,12 +18,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides a set, a list or a text that only grows, without a search. The reads show the order: each must contain the
- * shorter ones, and an item was added after the longest read without it and before the shortest read with it. The
- * object is linearizable if real time does not contradict this order.
+ * Decides a set, a list or a text that only grows, without a search. The reads show the order: each
+ * must contain the shorter ones, and an item was added after the longest read without it and before
+ * the shortest read with it. The object is linearizable if real time does not contradict this
+ * order.
  */
 final class GrowingCollection {
-    /** The search copies the collection at each addition, which is too costly from this many items on. */
+    /**
+     * The search copies the collection at each addition, which is too costly from this many items
+     * on.
+     */
     static final int LARGE = 2_000;
 
     private final List<Operation> operations;
@@ -39,7 +43,9 @@ final class GrowingCollection {
         }
     }
 
-    /** The latest invocation among all that must come earlier, and an item that shows why it must. */
+    /**
+     * The latest invocation among all that must come earlier, and an item that shows why it must.
+     */
     private long latestNanos = Long.MIN_VALUE;
 
     private @Nullable Value latestItem;
@@ -51,13 +57,19 @@ final class GrowingCollection {
         this.isList = isList;
     }
 
-    /** Whether this class should be tried before the search. Never for a text: splitting its reads costs more than trying the store's order. */
+    /**
+     * Whether this class should be tried before the search. Never for a text: splitting its reads
+     * costs more than trying the store's order.
+     */
     static boolean isLarge(List<Operation> operations) {
         return operations.size() >= LARGE
                 && !(ObjectKind.of(operations) instanceof ObjectKind.Text);
     }
 
-    /** Judges the operations on one object; null unless it is a set that only grows, or such a list or text of unique items. */
+    /**
+     * Judges the operations on one object; null unless it is a set that only grows, or such a list
+     * or text of unique items.
+     */
     static @Nullable GrowingCollection of(List<Operation> recorded) {
         ObjectKind kind = ObjectKind.of(recorded);
         List<Operation> operations = ProgramOrder.moved(
@@ -111,7 +123,10 @@ final class GrowingCollection {
         return conflict;
     }
 
-    /** The operations without all other items, which are few enough for the search to explain the conflict. */
+    /**
+     * The operations without all other items, which are few enough for the search to explain the
+     * conflict.
+     */
     List<Operation> breach() {
         List<Operation> kept = new ArrayList<>();
         for (Operation operation : operations) {
@@ -189,7 +204,10 @@ final class GrowingCollection {
         return List.of();
     }
 
-    /** Places the items that a read is the first to show: those of a list in their order, those of a set in any. */
+    /**
+     * Places the items that a read is the first to show: those of a list in their order, those of a
+     * set in any.
+     */
     private List<Value> placeItems(List<Value> newItems, Set<Value> seen) {
         long earlierNanos = latestNanos;
         Value earlierItem = latestItem;

@@ -15,7 +15,10 @@ record ItemWithin(Value item) implements Aspect {
     private static final Value IN = Value.of(true);
     private static final Value OUT = Value.of(false);
 
-    /** All items in the commands and answers, each with its changes; empty if the object is neither a set nor a list. */
+    /**
+     * All items in the commands and answers, each with its changes; empty if the object is neither
+     * a set nor a list.
+     */
     static Map<ItemWithin, List<Operation>> changes(List<Operation> all) {
         Map<ItemWithin, List<Operation>> changes = new LinkedHashMap<>();
         for (Operation operation : all) {

@@ -18,10 +18,13 @@ import java.util.List;
  * Some rules keep their number small:
  *
  * <ul>
- *   <li>A call that only observes takes effect as soon as its result fits, since this changes nothing.
- *   <li>A write that is open while another write takes effect may have happened just before, and have been overwritten at once.
+ *   <li>A call that only observes takes effect as soon as its result fits, since this changes
+ *       nothing.
+ *   <li>A write that is open while another write takes effect may have happened just before, and
+ *       have been overwritten at once.
  *   <li>Of open calls with the same effect, the one that must return first takes effect first.
- *   <li>Calls of unknown outcome stay open for ever. Equal ones are interchangeable, so they are only counted.
+ *   <li>Calls of unknown outcome stay open for ever. Equal ones are interchangeable, so they are
+ *       only counted.
  * </ul>
  *
  * Intervals are closed: a call at the same instant as another's return is concurrent with it.
@@ -33,7 +36,10 @@ final class JustInTimeSearch {
     /** This many copied items of large values cost one unit, of at least the default budget. */
     private static final int ITEMS_PER_UNIT = 256;
 
-    /** This many words of configurations cost one unit. Rows are wide after many different calls of unknown outcome. */
+    /**
+     * This many words of configurations cost one unit. Rows are wide after many different calls of
+     * unknown outcome.
+     */
     private static final int WORDS_PER_UNIT = 1024;
 
     /** No limit to the number of configurations kept. */
@@ -67,9 +73,15 @@ final class JustInTimeSearch {
     /** By effect, the last extension in which it was tried. */
     private final long[] triedInExtension;
 
-    /** Whether the last write of {@code row} was used by no other call, so that a second write is useless. */
+    /**
+     * Whether the last write of {@code row} was used by no other call, so that a second write is
+     * useless.
+     */
     private boolean overwritable;
-    /** Whether the step to {@code nextRow} did more than leave a value, for example let a read take effect. */
+    /**
+     * Whether the step to {@code nextRow} did more than leave a value, for example let a read take
+     * effect.
+     */
     private boolean stepWasUseful;
 
     private boolean outOfMemory;
@@ -157,8 +169,9 @@ final class JustInTimeSearch {
     }
 
     /**
-     * Searches with at most {@code beamWidth} configurations from one return to the next. If it finds an
-     * order, this is valid. If it finds none, there is none only if no configuration was left out.
+     * Searches with at most {@code beamWidth} configurations from one return to the next. If it
+     * finds an order, this is valid. If it finds none, there is none only if no configuration was
+     * left out.
      */
     static Found following(int beamWidth, EncodedCalls encoded, List<Value> starts, Budget budget) {
         return new JustInTimeSearch(encoded, starts, budget).walk(beamWidth);
@@ -212,7 +225,10 @@ final class JustInTimeSearch {
         return outOfMemory;
     }
 
-    /** Makes a call return: keeps the configurations in which it has taken effect, and extends the others until it has. */
+    /**
+     * Makes a call return: keeps the configurations in which it has taken effect, and extends the
+     * others until it has.
+     */
     private void handleReturn(int call, int beamWidth) {
         int slot = timeline.slotOf(call);
         long ceiling = ceiling(calls.get(call));
@@ -297,8 +313,8 @@ final class JustInTimeSearch {
     }
 
     /**
-     * Applies an effect to {@code row} and puts the result into {@code nextRow}. False if the effect
-     * is impossible or useless there.
+     * Applies an effect to {@code row} and puts the result into {@code nextRow}. False if the
+     * effect is impossible or useless there.
      */
     private boolean step(int effect) {
         if (overwritable && effects.blind(effect)) {
@@ -331,7 +347,10 @@ final class JustInTimeSearch {
         }
     }
 
-    /** The greatest value before the call that still allows its answer, if the value never decreases. */
+    /**
+     * The greatest value before the call that still allows its answer, if the value never
+     * decreases.
+     */
     private long ceiling(Call call) {
         if (!effects.growing() || !(call.result() instanceof Value.Int result)) {
             return Long.MAX_VALUE;

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * by one, and the verdict names the first breach of all registers. {@link Zones} decides registers
  * with unique written values, {@link UniqueQueue} decides queues that keep their order,
  * {@link GrowingCollection} decides large sets and lists that only grow. For all other objects
- * {@linkplain LogOrder the store's order} is tried, and then {@linkplain BeamSearch a search}. If that gives up,
- * {@link GrowingCollection} also decides texts and smaller collections.
+ * {@linkplain LogOrder the store's order} is tried, and then {@linkplain BeamSearch a search}. If
+ * that gives up, {@link GrowingCollection} also decides texts and smaller collections.
  */
 public final class Linearizable extends AbstractChecker {
     private final Budget budget;
@@ -127,7 +127,9 @@ public final class Linearizable extends AbstractChecker {
                 : Verdict.untested(fits + " " + OtherAnswers.NONE);
     }
 
-    /** Zones ignore failed changes, but the words for a read that is wrong by itself depend on them. */
+    /**
+     * Zones ignore failed changes, but the words for a read that is wrong by itself depend on them.
+     */
     private static List<Operation> withFailedChanges(List<Operation> clash, History history) {
         Operation read = clash.getFirst();
         return clash.size() > 1
@@ -195,7 +197,9 @@ public final class Linearizable extends AbstractChecker {
 
     /** The operations with their times in the history. */
     private static List<Operation> withRealTimes(History history, List<Operation> operations) {
-        return operations.stream().map(operation -> history.operation(operation.id())).toList();
+        return operations.stream()
+                .map(operation -> history.operation(operation.id()))
+                .toList();
     }
 
     /**
@@ -235,7 +239,11 @@ public final class Linearizable extends AbstractChecker {
     private static Wording wording(
             List<Operation> timed, EncodedCalls encoded, Found found, OperationWords words) {
         Wording simple = Wordings.simple(
-                timed.stream().filter(operation -> operation.id() == found.stuck()).toList(), timed, words);
+                timed.stream()
+                        .filter(operation -> operation.id() == found.stuck())
+                        .toList(),
+                timed,
+                words);
         return simple != null
                 ? simple
                 : Wordings.of(minimalProof(encoded, found, timed), timed, words);

@@ -16,11 +16,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order of one object's calls that grows at its end, and is legal at all times. Only {@link #take} extends it,
- * so whatever calls are proposed, a complete order proves linearizability.
+ * An order of one object's calls that grows at its end, and is legal at all times. Only
+ * {@link #take} extends it, so whatever calls are proposed, a complete order proves
+ * linearizability.
  *
- * <p>A call is <em>open</em> once all calls that returned before it began are in the order. An open call that only
- * observes joins as soon as it fits, since it cannot harm another. Calls are named by their place in the list.
+ * <p>A call is <em>open</em> once all calls that returned before it began are in the order. An open
+ * call that only observes joins as soon as it fits, since it cannot harm another. Calls are named
+ * by their place in the list.
  */
 final class Linearization {
     /** Open changes with equal effects can stand in for each other. */
@@ -161,7 +163,10 @@ final class Linearization {
         }
     }
 
-    /** The key under which a read waits: nil stands for all values that a read may confuse with it, such as 0 or an empty set. */
+    /**
+     * The key under which a read waits: nil stands for all values that a read may confuse with it,
+     * such as 0 or an empty set.
+     */
     private static Value asRead(Value value) {
         return Value.isEmpty(value) || value.equals(Value.of(0)) ? Value.NIL : value;
     }

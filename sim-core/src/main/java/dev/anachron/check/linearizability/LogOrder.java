@@ -22,10 +22,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Tries the store's own order as the linearization of one object. An outage leaves hundreds of changes of unknown
- * outcome, which is too many for a search, but the log has those that took effect.
+ * Tries the store's own order as the linearization of one object. An outage leaves hundreds of
+ * changes of unknown outcome, which is too many for a search, but the log has those that took
+ * effect.
  *
- * <p>The store is not trusted: it only proposes calls to a {@link Linearization}. If its order fails, another may fit.
+ * <p>The store is not trusted: it only proposes calls to a {@link Linearization}. If its order
+ * fails, another may fit.
  */
 final class LogOrder {
     private static final Question<Map<String, List<Command>>> APPLIED = LogOrder::applied;
@@ -37,7 +39,9 @@ final class LogOrder {
     private long tries;
 
     private LogOrder(List<Call> calls, Budget budget) {
-        this.calls = calls.stream().sorted(Comparator.comparingLong(Call::invokedNanos)).toList();
+        this.calls = calls.stream()
+                .sorted(Comparator.comparingLong(Call::invokedNanos))
+                .toList();
         this.kind = Call.kind(calls);
         this.tries = budget.configurations();
     }
@@ -60,7 +64,10 @@ final class LogOrder {
                 || (!versions.isEmpty() && order.fitsVersions(versions));
     }
 
-    /** By object, the changes in the log. If logs have diverged, the later epoch has replaced the earlier one. */
+    /**
+     * By object, the changes in the log. If logs have diverged, the later epoch has replaced the
+     * earlier one.
+     */
     private static Map<String, List<Command>> applied(Dossier part) {
         SortedMap<Long, Fact.Apply> log = new TreeMap<>();
         for (Noted noted : part.trace().events().noted(Fact.Apply.class)) {

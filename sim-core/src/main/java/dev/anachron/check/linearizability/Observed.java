@@ -20,7 +20,10 @@ final class Observed {
     static final Value UNSEEN = new Value.Siblings(List.of(Value.NIL, Value.NIL));
 
     private final boolean applies;
-    /** In order, so that a text which begins with a state directly follows it. Replicas that merge give thousands. */
+    /**
+     * In order, so that a text which begins with a state directly follows it. Replicas that merge
+     * give thousands.
+     */
     private final NavigableSet<String> texts = new TreeSet<>();
 
     /** The lists that are not the beginning of another answer. */

@@ -18,7 +18,10 @@ final class OpenCalls {
     private final int[] changing;
 
     private int changingCount;
-    /** A bit for each slot whose call only observes, and a bit for each slot whose call writes regardless of the old value. */
+    /**
+     * A bit for each slot whose call only observes, and a bit for each slot whose call writes
+     * regardless of the old value.
+     */
     private final long[] observingMask;
 
     private final long[] writingMask;
@@ -140,7 +143,10 @@ final class OpenCalls {
         counts.increment(row, kind);
     }
 
-    /** Marks all open writes as free after another write took effect: they may have happened just before it. */
+    /**
+     * Marks all open writes as free after another write took effect: they may have happened just
+     * before it.
+     */
     void freeWrites(long[] row) {
         for (int word = 0; word < maskWords; word++) {
             row[1 + maskWords + word] |= writingMask[word] & ~row[1 + word];

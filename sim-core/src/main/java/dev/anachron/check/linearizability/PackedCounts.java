@@ -1,9 +1,9 @@
 package dev.anachron.check.linearizability;
 
 /**
- * The layout of the counts at the end of a row, which is one state of a search as an array of longs ("words").
- * Each count says how many calls of one kind the search has placed. Small counts share a word.
- * The top bit of each count stays 0, so that one subtraction compares all counts of a word.
+ * The layout of the counts at the end of a row, which is one state of a search as an array of longs
+ * ("words"). Each count says how many calls of one kind the search has placed. Small counts share a
+ * word. The top bit of each count stays 0, so that one subtraction compares all counts of a word.
  *
  * @param kinds the number of counts
  * @param bits the bits of each count

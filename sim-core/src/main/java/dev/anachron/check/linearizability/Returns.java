@@ -46,7 +46,8 @@ final class Returns {
 
     /**
      * Removes the first operation. The gap moves down to a leaf before the last operation fills it.
-     * The last operation nearly always belongs there, so no comparisons with it are needed on the way.
+     * The last operation nearly always belongs there, so no comparisons with it are needed on the
+     * way.
      */
     void removeFirst() {
         size--;

@@ -26,7 +26,10 @@ final class SetStates {
 
     private SetStates() {}
 
-    /** Null for other objects, and for sets that hold so few of their items at once that bits take more memory. */
+    /**
+     * Null for other objects, and for sets that hold so few of their items at once that bits take
+     * more memory.
+     */
     static @Nullable SetStates of(List<Call> calls) {
         long changes = 0;
         long reads = 0;

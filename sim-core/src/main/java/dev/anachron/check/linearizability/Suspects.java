@@ -9,8 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The answers on one object that most probably contradict others: the last read, which may miss a lost change, and
- * answers with an older version than one that had already returned. A suspect proves nothing by itself.
+ * The answers on one object that most probably contradict others: the last read, which may miss a
+ * lost change, and answers with an older version than one that had already returned. A suspect
+ * proves nothing by itself.
  */
 final class Suspects {
     /** Examining one takes a pass over all operations. */

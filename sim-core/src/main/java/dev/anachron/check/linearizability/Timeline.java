@@ -12,7 +12,10 @@ import java.util.stream.IntStream;
  * operations are concurrent.
  */
 final class Timeline {
-    /** In order of time: {@code i} where call i begins, and {@code ~i}, which is negative, where it returns. */
+    /**
+     * In order of time: {@code i} where call i begins, and {@code ~i}, which is negative, where it
+     * returns.
+     */
     private final int[] events;
 
     private int size;

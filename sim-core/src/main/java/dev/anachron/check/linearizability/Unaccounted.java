@@ -101,7 +101,10 @@ final class Unaccounted {
         return vain == null ? null : wording(earlier, observer, demand, vain);
     }
 
-    /** The last operation before the observer that shows anything about the value. An earlier one would leave more time for a change. */
+    /**
+     * The last operation before the observer that shows anything about the value. An earlier one
+     * would leave more time for a change.
+     */
     private @Nullable Operation lastInformative(Operation observer) {
         for (Operation earlier : latestFirst) {
             if (earlier.id() != observer.id()

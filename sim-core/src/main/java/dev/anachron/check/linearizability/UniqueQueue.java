@@ -64,7 +64,10 @@ final class UniqueQueue {
                 && queue.emptyDequeuesFit();
     }
 
-    /** An item that overtook another one, as a sentence; null if there is none, or if the queue is of another kind. */
+    /**
+     * An item that overtook another one, as a sentence; null if there is none, or if the queue is
+     * of another kind.
+     */
     static @Nullable Wording overtaking(List<Operation> operations, OperationWords words) {
         UniqueQueue queue = new UniqueQueue();
         return queue.load(operations) ? queue.overtaking(words) : null;
@@ -157,7 +160,10 @@ final class UniqueQueue {
                 .orElseThrow();
     }
 
-    /** Whether each removal that found nothing overlaps a moment at which the queue may have been empty. */
+    /**
+     * Whether each removal that found nothing overlaps a moment at which the queue may have been
+     * empty.
+     */
     private boolean emptyDequeuesFit() {
         List<Item> inOrder = sorted(Comparator.comparingLong(Item::inReturned));
         int next = 0;

@@ -187,7 +187,9 @@ final class Wordings {
         return null;
     }
 
-    /** Another value came after this one, as two operations show, and existed before the read began. */
+    /**
+     * Another value came after this one, as two operations show, and existed before the read began.
+     */
     private static @Nullable Wording replaced(
             Operation read,
             @Nullable Operation source,
@@ -238,7 +240,9 @@ final class Wordings {
         return !other.version().equals(Version.NONE) && other.version().precedes(read.version());
     }
 
-    /** The read returned an older value, although the newer one was there both before and after it. */
+    /**
+     * The read returned an older value, although the newer one was there both before and after it.
+     */
     private static Wording olderBetweenNewer(
             Operation read, Operation newer, Operation later, OperationWords words) {
         return wording(
@@ -289,7 +293,9 @@ final class Wordings {
         }
         List<Operation> ordered = Wording.inOrder(named.stream());
         return new Wording(
-                ordered.stream().map(request -> brief(request, words)).collect(Collectors.joining("; "))
+                ordered.stream()
+                                .map(request -> brief(request, words))
+                                .collect(Collectors.joining("; "))
                         + ": no order of everything on "
                         + core.getFirst().command().key()
                         + " lets each of these take effect between its call and its return.",

@@ -24,7 +24,10 @@ final class ZoneClusters {
 
     /** The entry of the value's write; {@link #NONE} until it is called. */
     int[] writer = new int[FIRST_SIZE];
-    /** The earliest return of a cluster's operations. Any operation that is called later comes after the write. */
+    /**
+     * The earliest return of a cluster's operations. Any operation that is called later comes after
+     * the write.
+     */
     long[] firstReturn = new long[FIRST_SIZE];
     /**
      * The latest call among its write and the reads that have returned. Whatever returned earlier
@@ -42,7 +45,10 @@ final class ZoneClusters {
     int[] passedBy = new int[FIRST_SIZE];
 
     private long[] content = new long[FIRST_SIZE];
-    /** A hash table from values to the numbers of clusters, plus one; open addressing, at most half full. */
+    /**
+     * A hash table from values to the numbers of clusters, plus one; open addressing, at most half
+     * full.
+     */
     private int[] table = new int[2 * FIRST_SIZE];
     /** The size of the used part of the table, minus one. */
     private int mask;

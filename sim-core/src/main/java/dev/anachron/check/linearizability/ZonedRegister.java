@@ -73,7 +73,10 @@ final class ZonedRegister {
         clash = found;
     }
 
-    /** Whether zones cannot decide the register: a value was written twice, or there are other commands than reads and writes. */
+    /**
+     * Whether zones cannot decide the register: a value was written twice, or there are other
+     * commands than reads and writes.
+     */
     boolean undecided() {
         return undecided;
     }

@@ -58,7 +58,10 @@ final class Zones {
         return of(new History(operations)).registers().iterator().next().clash() != null;
     }
 
-    /** Leaves to the search any counter whose read of 0 seemed wrong: it looks like a register at first, but 0 needs no write. */
+    /**
+     * Leaves to the search any counter whose read of 0 seemed wrong: it looks like a register at
+     * first, but 0 needs no write.
+     */
     private Zones leavingCounters(Dossier run) {
         for (ZonedRegister register : registers.values()) {
             Clash clash = register.clash();

@@ -76,7 +76,10 @@ public final class MutualExclusion extends TraceChecker {
                 writes, "write", "under the lock took effect before another client was given it.");
     }
 
-    /** Whether the storage refused a write after the lock had passed on. Taking it would have broken the promise. */
+    /**
+     * Whether the storage refused a write after the lock had passed on. Taking it would have broken
+     * the promise.
+     */
     private static boolean refusedLateWrite(Dossier run, Holds holds) {
         return UnacknowledgedWrites.of(run).refusalNanos().entrySet().stream()
                 .anyMatch(entry -> Optional.ofNullable(

@@ -132,7 +132,10 @@ public final class UnacknowledgedWrites {
         return Collections.unmodifiableMap(refusalNanos);
     }
 
-    /** The writes whose clients got a refusal before they gave up, in the order of their calls. Without a trace, the writes that failed. */
+    /**
+     * The writes whose clients got a refusal before they gave up, in the order of their calls.
+     * Without a trace, the writes that failed.
+     */
     public List<Operation> refused() {
         return List.copyOf(refused);
     }

@@ -22,7 +22,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Judges the final reads of a run: they lack no {@linkplain Losses write}, and have nothing that no client added. */
+/**
+ * Judges the final reads of a run: they lack no {@linkplain Losses write}, and have nothing that no
+ * client added.
+ */
 final class FinalValues {
     private FinalValues() {}
 
@@ -68,7 +71,9 @@ final class FinalValues {
         Operation read = last.read();
         if (last.isCounter() && last.overwrites().isEmpty()) {
             return LostSums.judge(
-                    run.history().with(Stream.concat(last.changes().stream(), Stream.of(read)).toList()),
+                    run.history()
+                            .with(Stream.concat(last.changes().stream(), Stream.of(read))
+                                    .toList()),
                     Collections.singleton(read.invokedNanos()));
         }
         String name = "the final read" + (read.servedBy() == null ? "" : " at " + read.servedBy());
@@ -102,7 +107,10 @@ final class FinalValues {
                 .toList();
     }
 
-    /** Unacknowledged insertions that an earlier read showed and the final one lacks. They count as lost, as in Jepsen's set-full. */
+    /**
+     * Unacknowledged insertions that an earlier read showed and the final one lacks. They count as
+     * lost, as in Jepsen's set-full.
+     */
     private static Stream<Operation> lostAfterRead(LastRead last, History history) {
         return last.changes().stream()
                 .filter(change -> change.command() instanceof Command.Insert insert

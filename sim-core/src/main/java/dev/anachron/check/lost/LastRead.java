@@ -77,7 +77,9 @@ public final class LastRead {
 
     private static List<Operation> latest(List<Operation> all, ToLongFunction<Operation> nanos) {
         long last = all.stream().mapToLong(nanos).max().orElse(0);
-        return all.stream().filter(operation -> nanos.applyAsLong(operation) == last).toList();
+        return all.stream()
+                .filter(operation -> nanos.applyAsLong(operation) == last)
+                .toList();
     }
 
     private void index(Operation change) {
@@ -142,11 +144,16 @@ public final class LastRead {
                         read,
                         kind,
                         changes,
-                        overwrites.stream().filter(overwrite -> !read.precedes(overwrite)).toList(),
+                        overwrites.stream()
+                                .filter(overwrite -> !read.precedes(overwrite))
+                                .toList(),
                         sparesUnseen));
     }
 
-    /** The changes that were acknowledged before the read was called, and that nothing can have overwritten. */
+    /**
+     * The changes that were acknowledged before the read was called, and that nothing can have
+     * overwritten.
+     */
     private Stream<Operation> certainlyDone() {
         return changes.stream()
                 .filter(change -> change.ok()
@@ -154,7 +161,10 @@ public final class LastRead {
                         && endingLast.stream().allMatch(overwrite -> overwrite.precedes(change)));
     }
 
-    /** The changes that may have taken effect before the read returned, and that nothing has certainly overwritten. */
+    /**
+     * The changes that may have taken effect before the read returned, and that nothing has
+     * certainly overwritten.
+     */
     private Stream<Operation> perhapsDone() {
         return changes.stream()
                 .filter(change -> change.outcome() != Outcome.FAIL
@@ -166,7 +176,10 @@ public final class LastRead {
         return replacing.stream().anyMatch(change::precedes);
     }
 
-    /** The acknowledged changes that the read lacks. A sum does not tell which, so its last addition represents them. */
+    /**
+     * The acknowledged changes that the read lacks. A sum does not tell which, so its last addition
+     * represents them.
+     */
     Stream<Operation> lacked() {
         if (isCounter()) {
             boolean empty = read.value().equals(Value.NIL);
@@ -245,7 +258,10 @@ public final class LastRead {
         return isCounter() ? Math.max(0, sign * sum(read) - extremeSum(sign)) : 0;
     }
 
-    /** With sign 1 the greatest possible sum, with -1 the least one negated. A sum starts from any write that was not certainly replaced. */
+    /**
+     * With sign 1 the greatest possible sum, with -1 the least one negated. A sum starts from any
+     * write that was not certainly replaced.
+     */
     private long extremeSum(int sign) {
         boolean unwritten = overwrites.stream()
                 .noneMatch(overwrite -> overwrite.ok() && overwrite.precedes(read));
@@ -264,10 +280,16 @@ public final class LastRead {
 
     /** Of a counter's siblings the greatest counts, since the store goes on from that one. */
     static long sum(Operation read) {
-        return Value.siblings(read.value()).stream().mapToLong(Operations::number).max().orElse(0);
+        return Value.siblings(read.value()).stream()
+                .mapToLong(Operations::number)
+                .max()
+                .orElse(0);
     }
 
-    /** Each counter counts by its worst read, so that the order of the replicas does not matter; {@code NaN} if none was read. */
+    /**
+     * Each counter counts by its worst read, so that the order of the replicas does not matter;
+     * {@code NaN} if none was read.
+     */
     public static double sumOfCounters(Dossier run, ToLongFunction<LastRead> number) {
         Map<String, Long> worst = new LinkedHashMap<>();
         of(run).stream()

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 public final class LossExample {
     private LossExample() {}
 
-    /** Prefers a write that is lost for good: the first lacked one, or another of its object. Otherwise the last read was only stale, and is the example. */
+    /**
+     * Prefers a write that is lost for good: the first lacked one, or another of its object.
+     * Otherwise the last read was only stale, and is the example.
+     */
     public static Violation of(Stream<LostWrite> lacked, Dossier run) {
         return lacked.findFirst()
                 .map(write -> Losses.forGood(run)

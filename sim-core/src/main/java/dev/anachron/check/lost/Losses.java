@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acknowledged writes that are missing in the end, each with its proof. {@code durability}, {@code nothing-lost} and the
- * counts of losses all filter this list.
+ * The acknowledged writes that are missing in the end, each with its proof. {@code durability},
+ * {@code nothing-lost} and the counts of losses all filter this list.
  */
 public final class Losses {
     private static final Retained<List<LostWrite>> QUESTION = Losses::find;
@@ -67,7 +67,9 @@ public final class Losses {
             return List.of();
         }
         if (run.parts().size() > 1 && !IsolationChecker.judges(run.history())) {
-            return run.parts().stream().flatMap(part -> part.answer(QUESTION).stream()).toList();
+            return run.parts().stream()
+                    .flatMap(part -> part.answer(QUESTION).stream())
+                    .toList();
         }
         List<LostWrite> all = new ArrayList<>(ProvenLosses.of(run));
         BitSet proven = new BitSet();
@@ -80,7 +82,10 @@ public final class Losses {
         return List.copyOf(all);
     }
 
-    /** Whether every replica got the write after the read had begun. A final read is the end by definition. */
+    /**
+     * Whether every replica got the write after the read had begun. A final read is the end by
+     * definition.
+     */
     private static boolean wasOnlyLate(Operation write, LastRead last, Dossier run) {
         if (run.clientsOnly() || last.isCounter() || run.history().isFinal(last.read())) {
             return false;
@@ -99,7 +104,10 @@ public final class Losses {
         return run.answer(QUESTION).stream().filter(loss -> loss.proof() == Proof.LAST_READ);
     }
 
-    /** The items that a last read lacks, and those that were lost for good, whether or not a read shows it. */
+    /**
+     * The items that a last read lacks, and those that were lost for good, whether or not a read
+     * shows it.
+     */
     public static Stream<LostWrite> ofItems(Dossier run) {
         Set<Operation> sole = run.byObject().stream()
                 .filter(_ -> !writes(run).isEmpty())
@@ -110,9 +118,13 @@ public final class Losses {
                 .filter(loss -> Operations.addedItem(loss.write().command()) != null);
     }
 
-    /** The additions whose items no other change concerns, so that each item is missing if its addition is lost. */
+    /**
+     * The additions whose items no other change concerns, so that each item is missing if its
+     * addition is lost.
+     */
     private static Stream<Operation> soleAdditions(History object) {
-        List<Operation> changes = object.operations().stream().filter(Operation::mayChange).toList();
+        List<Operation> changes =
+                object.operations().stream().filter(Operation::mayChange).toList();
         Map<@Nullable Value, Integer> counts = new LinkedHashMap<>();
         changes.forEach(change -> counts.merge(Operations.item(change.command()), 1, Integer::sum));
         Optional<Operation> overwrite = changes.stream()
@@ -124,7 +136,10 @@ public final class Losses {
                                 && (overwrite.isEmpty() || overwrite.get().precedes(change)));
     }
 
-    /** The removals whose items a last read has, unless it only came before the item was gone everywhere. */
+    /**
+     * The removals whose items a last read has, unless it only came before the item was gone
+     * everywhere.
+     */
     public static Stream<Operation> undoneRemovals(LastRead last, Dossier run) {
         return last.undoneRemovals()
                 .filter(removal -> !wasOnlyLate(removal, last, run)

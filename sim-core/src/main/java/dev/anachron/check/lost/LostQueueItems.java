@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** Finds lost items of queues that were emptied at the end: every item that was certainly put in must have come out. */
+/**
+ * Finds lost items of queues that were emptied at the end: every item that was certainly put in
+ * must have come out.
+ */
 final class LostQueueItems {
     /** The history of all equal items. */
     private static final class Item {

@@ -15,7 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges counters by their last reads. These must contain every addition that was acknowledged before them, and may contain those still under way.
+ * Judges counters by their last reads. These must contain every addition that was acknowledged
+ * before them, and may contain those still under way.
  */
 final class LostSums {
     /**

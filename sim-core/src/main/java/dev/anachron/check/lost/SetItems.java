@@ -13,7 +13,10 @@ public final class SetItems {
                 .orElseThrow();
     }
 
-    /** Whether the set or one of its siblings has the item. This builds no union, so it suits loops over items. */
+    /**
+     * Whether the set or one of its siblings has the item. This builds no union, so it suits loops
+     * over items.
+     */
     public static boolean has(Value held, Value item) {
         return Value.siblings(held).stream()
                 .anyMatch(value -> Value.Items.of(value).has(item));

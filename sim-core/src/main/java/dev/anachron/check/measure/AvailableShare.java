@@ -8,13 +8,19 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Computes, for any stretch of a run, the share of the active clients that were in no {@linkplain Outages outage}. The measure of availability uses it. */
+/**
+ * Computes, for any stretch of a run, the share of the active clients that were in no
+ * {@linkplain Outages outage}. The measure of availability uses it.
+ */
 public final class AvailableShare {
 
     /** The times with an active client, in order. */
     private final List<Stretch> stretches = new ArrayList<>();
 
-    /** A time with a constant share. In a scripted run its weight is the number of active clients, so that each step counts alike. */
+    /**
+     * A time with a constant share. In a scripted run its weight is the number of active clients,
+     * so that each step counts alike.
+     */
     private record Stretch(Interval time, double available, int weight) {}
 
     private record Change(long atNanos, int counted, int waiting) {}
@@ -63,7 +69,10 @@ public final class AvailableShare {
         }
     }
 
-    /** The share of the time between two moments that no outage took, from 0 to 1, or {@code NaN} if no client was active. */
+    /**
+     * The share of the time between two moments that no outage took, from 0 to 1, or {@code NaN} if
+     * no client was active.
+     */
     public double whileActive(long fromNanos, long toNanos) {
         double activeNanos = 0;
         double servedNanos = 0;

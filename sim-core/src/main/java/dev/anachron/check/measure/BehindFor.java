@@ -10,7 +10,10 @@ import dev.anachron.trace.AppliedEntries;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 
-/** For how long a node has not caught up when the run ends. It is measured only where a scenario names it. */
+/**
+ * For how long a node has not caught up when the run ends. It is measured only where a scenario
+ * names it.
+ */
 public record BehindFor() implements Measure {
     @Override
     public String key() {

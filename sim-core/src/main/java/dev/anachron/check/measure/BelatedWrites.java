@@ -79,7 +79,9 @@ public final class BelatedWrites extends AbstractMeasure implements CountedError
         return List.of(Evidence.of(write), Evidence.of(missed), Evidence.of(found));
     }
 
-    /** The belated writes. The search goes back through time, so that each read is looked at once. */
+    /**
+     * The belated writes. The search goes back through time, so that each read is looked at once.
+     */
     @Override
     public List<Operation> errors(Dossier run) {
         List<Operation> operations = run.history().operations();

@@ -30,7 +30,10 @@ public final class Deadline extends AbstractMeasure {
                 .orElse(Double.NaN);
     }
 
-    /** Whether an operation failed, or waited for the deadline beside the pauses that a transaction asks for. */
+    /**
+     * Whether an operation failed, or waited for the deadline beside the pauses that a transaction
+     * asks for.
+     */
     public static boolean isMissed(Operation operation, Dossier run) {
         if (!operation.ok() && operation.returnedNanos() != SimTime.NEVER) {
             return true;

@@ -25,7 +25,10 @@ public final class Delta extends AbstractMeasure {
 
     @Override
     public double measure(Dossier run) {
-        long most = Atomicity.of(run).stream().mapToLong(Atomicity::deltaNanos).max().orElse(-1);
+        long most = Atomicity.of(run).stream()
+                .mapToLong(Atomicity::deltaNanos)
+                .max()
+                .orElse(-1);
         if (most < 0) {
             return Double.NaN;
         }

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Counts how often a client was told that it had created an object, such as a user name, that another client had got too. */
+/**
+ * Counts how often a client was told that it had created an object, such as a user name, that
+ * another client had got too.
+ */
 public final class DoubleClaims extends AbstractMeasure implements CountedErrors {
     public DoubleClaims() {
         super(
@@ -122,7 +125,10 @@ public final class DoubleClaims extends AbstractMeasure implements CountedErrors
         return steps;
     }
 
-    /** Whether an operation claims a name: a write after a read that found nothing, or a conditional write that took effect. */
+    /**
+     * Whether an operation claims a name: a write after a read that found nothing, or a conditional
+     * write that took effect.
+     */
     private static boolean isClaim(Operation operation, boolean foundNothing) {
         return operation.command() instanceof Command.PutIfAbsent
                 ? operation.value().equals(Value.of(true))

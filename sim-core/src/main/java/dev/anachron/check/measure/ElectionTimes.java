@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The times that a cluster had no leader after its leader's process had crashed. Each lasts from
  * the crash until every node that survived has handled the new leader's first message, its
- * heartbeat (the Raft paper, section 9.3). A time that the end of the run cuts off counts if it is already the longest.
+ * heartbeat (the Raft paper, section 9.3). A time that the end of the run cuts off counts if it is
+ * already the longest.
  */
 public final class ElectionTimes {
     private static final Question<Found> QUESTION = ElectionTimes::find;
@@ -43,7 +44,10 @@ public final class ElectionTimes {
     private long crashedNanos = NONE;
     private final Set<NodeId> informed = new TreeSet<>();
 
-    /** The id and type of the new leader's first message. A node counts as informed once it gets a message of this type with this id or a later one. */
+    /**
+     * The id and type of the new leader's first message. A node counts as informed once it gets a
+     * message of this type with this id or a later one.
+     */
     private long firstId = NONE;
 
     private String firstType = "";

@@ -18,15 +18,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the outages that a run may have had unnoticed, since no request was sent that they would have hit.
- * Each strike with an effect may hide one: its longest stretch without requests, up to the next
- * request. That stretch may outlast the fault, since a store needs time to recover.
+ * Finds the outages that a run may have had unnoticed, since no request was sent that they would
+ * have hit. Each strike with an effect may hide one: its longest stretch without requests, up to
+ * the next request. That stretch may outlast the fault, since a store needs time to recover.
  *
  * <p>The other stretches of the same strike are not added. Requests are only samples, and the sum
  * of all pauses between them would leave no run with a long fault tested.
  */
 public record HiddenOutages(Dossier run, List<Strike> strikes) {
-    /** While others go on asking, a shorter pause of one client or kind of request is only chance. */
+    /**
+     * While others go on asking, a shorter pause of one client or kind of request is only chance.
+     */
     private static final long LEAST_PARTIAL_GAP_NANOS = SimTime.SECOND;
 
     /** A strike with an effect. One that is over at once has a time without length. */
@@ -56,7 +58,10 @@ public record HiddenOutages(Dossier run, List<Strike> strikes) {
         });
     }
 
-    /** The availability; empty if no outage can hide. It is a mean, which one silent client hardly moves. */
+    /**
+     * The availability; empty if no outage can hide. It is a mean, which one silent client hardly
+     * moves.
+     */
     public Optional<Worst> availability() {
         // The availability of a script is a share of the time that its steps represent.
         List<Gap> hidden = stretches(
@@ -112,7 +117,10 @@ public record HiddenOutages(Dossier run, List<Strike> strikes) {
         return groups;
     }
 
-    /** From when the first of their clients begins until the last one ends. Steps count only without workloads. */
+    /**
+     * From when the first of their clients begins until the last one ends. Steps count only without
+     * workloads.
+     */
     private Interval askingTime(Requesters requesters, List<Operation> requests) {
         List<Operation> all =
                 requesters instanceof Requesters.All ? run.history().operations() : requests;

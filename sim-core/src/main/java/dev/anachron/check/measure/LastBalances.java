@@ -17,7 +17,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Estimates the missing money from the balances that clients saw, for a protocol that does not state its final state. */
+/**
+ * Estimates the missing money from the balances that clients saw, for a protocol that does not
+ * state its final state.
+ */
 final class LastBalances {
     private LastBalances() {}
 
@@ -44,8 +47,9 @@ final class LastBalances {
     }
 
     /**
-     * The money that transfers without an answer moved to or from accounts whose last known balance does not include it.
-     * A transfer took effect if it committed, or if another transaction saw one of its writes.
+     * The money that transfers without an answer moved to or from accounts whose last known balance
+     * does not include it. A transfer took effect if it committed, or if another transaction saw
+     * one of its writes.
      *
      * @param seen the writes that some transaction saw
      */

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** How often another node became the leader. A leader that is elected again is no change, nor is a hand-over to the preferred node at the start. */
+/**
+ * How often another node became the leader. A leader that is elected again is no change, nor is a
+ * hand-over to the preferred node at the start.
+ */
 public final class LeaderChanges extends AbstractMeasure {
     public LeaderChanges() {
         super(
@@ -53,7 +56,10 @@ public final class LeaderChanges extends AbstractMeasure {
                 .count();
     }
 
-    /** A leader that hands over runs all the time, and votes for its successor. One that has failed does not. */
+    /**
+     * A leader that hands over runs all the time, and votes for its successor. One that has failed
+     * does not.
+     */
     private static boolean isHandOverAtStart(RoleSpan first, RoleSpan second, Dossier shard) {
         long untilNanos = shard.load().preferredLeaders().stream()
                 .filter(leader -> leader.node().equals(second.node()))

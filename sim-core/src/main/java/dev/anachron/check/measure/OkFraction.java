@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 /**
  * The share of operations that succeeded, which is Maelstrom's availability (its checker.clj).
  *
- * @param ofWorstKind whether it is that of the kind of operation that succeeded least, as Jepsen's checker {@code stats} needs it
+ * @param ofWorstKind whether it is that of the kind of operation that succeeded least, as Jepsen's
+ *     checker {@code stats} needs it
  */
 public record OkFraction(boolean ofWorstKind) implements Measure {
     @Override

@@ -34,7 +34,10 @@ public record OperationLatency(
         OFFERED
     }
 
-    /** A latency is only a lower bound if the requests that the end of the run cut off raise it by this factor. */
+    /**
+     * A latency is only a lower bound if the requests that the end of the run cut off raise it by
+     * this factor.
+     */
     private static final double CLEARLY_MORE = 1.25;
 
     /** All latencies that a scenario can name. */
@@ -149,7 +152,10 @@ public record OperationLatency(
         return among == Among.ANSWERED || percentile == null;
     }
 
-    /** Whether the measure is a percentile of all requests that were sent, as in the table of requests. */
+    /**
+     * Whether the measure is a percentile of all requests that were sent, as in the table of
+     * requests.
+     */
     public boolean countsAllSent() {
         return !countsOnlyAnswers() && among != Among.OFFERED;
     }

@@ -13,7 +13,8 @@ import java.util.List;
  * A time in which a shard gave a client no answer on time.
  *
  * @param ofOneShard whether other shards answered the client meanwhile
- * @param replicas the nodes whose keys it concerned, if other keys of the shard were served; else empty
+ * @param replicas the nodes whose keys it concerned, if other keys of the shard were served; else
+ *     empty
  */
 public record Outage(
         NodeId client,

@@ -51,7 +51,10 @@ record OutageNames(NodeId client, List<RequestSeries> all) {
                 missed.replicas);
     }
 
-    /** Whether another series worked during the outage. If it missed requests too, answers at the outage's edges do not count. */
+    /**
+     * Whether another series worked during the outage. If it missed requests too, answers at the
+     * outage's edges do not count.
+     */
     private static boolean worked(RequestSeries other, Interval time) {
         Interval inner = new Interval(time.fromNanos() + EDGE_NANOS, time.toNanos() - EDGE_NANOS);
         return other.workedIn(other.missedIn(time) ? inner : time);
@@ -67,7 +70,10 @@ record OutageNames(NodeId client, List<RequestSeries> all) {
         return part.answer(kind == Kind.READS ? ALL_READS : ALL_WRITES);
     }
 
-    /** Clients notice the end of an outage at different times, so its first half, after the onset, shows best what else worked. */
+    /**
+     * Clients notice the end of an outage at different times, so its first half, after the onset,
+     * shows best what else worked.
+     */
     static Interval firstHalf(Interval time) {
         return new Interval(time.fromNanos() + EDGE_NANOS, time.fromNanos() + time.nanos() / 2);
     }

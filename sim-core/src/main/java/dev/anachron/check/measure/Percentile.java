@@ -60,7 +60,10 @@ public record Percentile(int perMille) {
         return SimTime.toMillis(sorted[(int) Math.max(0, rank - 1)]);
     }
 
-    /** The number of samples with which five lie beyond the percentile. With fewer, it is mostly chance, and tends to be too low. */
+    /**
+     * The number of samples with which five lie beyond the percentile. With fewer, it is mostly
+     * chance, and tends to be too low.
+     */
     public long fewestSamples() {
         return perMille == 1000 ? 1 : 5000 / (1000 - perMille);
     }

@@ -47,7 +47,10 @@ public final class QueueGrowth extends AbstractMeasure {
                 : grows ? 2.0 * gain * SimTime.SECOND / load.loaded().nanos() : growthOnLinks(run);
     }
 
-    /** The growth of a queue on a link: ever more requests are under way, and the quickest answer is slower in each of the last three quarters. */
+    /**
+     * The growth of a queue on a link: ever more requests are under way, and the quickest answer is
+     * slower in each of the last three quarters.
+     */
     private static double growthOnLinks(Dossier run) {
         Interval loaded = run.load().loaded();
         long quarterNanos = loaded.nanos() / 4;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** The measures such as {@code requests.timed-out}: the number of requests with one fate in the {@link RequestAccount}, reads and writes together. */
+/**
+ * The measures such as {@code requests.timed-out}: the number of requests with one fate in the
+ * {@link RequestAccount}, reads and writes together.
+ */
 public final class RequestCount extends AbstractMeasure implements ClientMeasure {
     public static final RequestCount OFFERED =
             new RequestCount("offered", "were due", RequestAccount::offered);

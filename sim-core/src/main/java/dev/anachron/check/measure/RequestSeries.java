@@ -58,7 +58,10 @@ final class RequestSeries {
         }
     }
 
-    /** A client's series in a shard: reads, writes and both, of all keys and of the keys of each set of replicas. */
+    /**
+     * A client's series in a shard: reads, writes and both, of all keys and of the keys of each set
+     * of replicas.
+     */
     static List<RequestSeries> of(Dossier part, List<Operation> requests) {
         Map<List<NodeId>, List<Operation>> byReplicas = new LinkedHashMap<>();
         byReplicas.put(List.of(), requests);
@@ -78,7 +81,10 @@ final class RequestSeries {
         return index < requests.size() && missedBefore[index + 1] > missedBefore[index];
     }
 
-    /** @param sameOutage whether a missed request and the next one, which was missed too, belong together */
+    /**
+     * @param sameOutage whether a missed request and the next one, which was missed too, belong
+     *     together
+     */
     List<Misses> misses(BiPredicate<Operation, Operation> sameOutage) {
         List<Misses> found = new ArrayList<>();
         int first = 0;
@@ -93,7 +99,9 @@ final class RequestSeries {
         return found;
     }
 
-    /** The first answer on time to a request after this one; {@link SimTime#NEVER} if there is none. */
+    /**
+     * The first answer on time to a request after this one; {@link SimTime#NEVER} if there is none.
+     */
     long answerAfter(Operation request) {
         return answerNanos[indexAfter(request)];
     }

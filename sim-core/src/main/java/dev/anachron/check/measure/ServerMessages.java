@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Maelstrom's {@code msgs-per-op} of servers (its net/checker.clj). Its runs end with their last operation. */
+/**
+ * Maelstrom's {@code msgs-per-op} of servers (its net/checker.clj). Its runs end with their last
+ * operation.
+ */
 public final class ServerMessages extends AbstractMeasure {
     public ServerMessages() {
         super(

@@ -9,7 +9,10 @@ import dev.anachron.subject.Subject;
 
 import java.util.Optional;
 
-/** A latency as readers get it. If a percentile falls on a request without a result, readers get the time that it waited. */
+/**
+ * A latency as readers get it. If a percentile falls on a request without a result, readers get the
+ * time that it waited.
+ */
 public record ShownLatency(OperationLatency measure, RequestAccount account, boolean atLeast) {
     /** Empty if the subject is no latency, or has nothing to measure. */
     public static Optional<ShownLatency> of(Subject subject, Dossier run) {
@@ -34,7 +37,10 @@ public record ShownLatency(OperationLatency measure, RequestAccount account, boo
         return new Sample(sample.nanos(), sample.over() || atLeast);
     }
 
-    /** Whether the percentile falls on a refusal, whose time is no latency. Refusals rank behind the answers. */
+    /**
+     * Whether the percentile falls on a refusal, whose time is no latency. Refusals rank behind the
+     * answers.
+     */
     public boolean isRefused() {
         Percentile percentile = measure.percentile();
         long ended = (long) account.answered().size() + account.refused().size();

@@ -99,7 +99,8 @@ final class SpreadingWrites implements ClusterTimeline.Observer {
         }
         // A replica in an epoch may never get an entry. A server in reserve joins no epoch.
         part.timeline().roles().stream()
-                .filter(span -> span.role().kind() == RoleKind.REPLICA && span.role().epoch() > 0)
+                .filter(span ->
+                        span.role().kind() == RoleKind.REPLICA && span.role().epoch() > 0)
                 .forEach(span -> keepers.add(span.node()));
         part.trace().events().noted(Fact.Append.class).forEach(noted -> keepers.add(noted.node()));
         // A node that knows entries to be committed and never applies one is a witness.

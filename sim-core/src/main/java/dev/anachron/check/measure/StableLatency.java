@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** A quantile of the time from when an item of a set was known until the last read began that lacked it (Jepsen's {@code set-full}). */
+/**
+ * A quantile of the time from when an item of a set was known until the last read began that lacked
+ * it (Jepsen's {@code set-full}).
+ */
 public record StableLatency(int percent) implements Measure {
     public static final List<StableLatency> ALL =
             IntStream.of(0, 50, 95, 99, 100).mapToObj(StableLatency::new).toList();

@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * How many reads were stale: a newer write had been committed or acknowledged when they began. While a
- * committed write is not yet acknowledged, linearizability allows the older value.
+ * How many reads were stale: a newer write had been committed or acknowledged when they began.
+ * While a committed write is not yet acknowledged, linearizability allows the older value.
  */
 public final class StaleReads extends AbstractMeasure
         implements ErrorCount, ClientMeasure, AboutStaleReads {

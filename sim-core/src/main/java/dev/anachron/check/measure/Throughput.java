@@ -12,7 +12,10 @@ import dev.anachron.subject.Family;
 
 import java.util.function.Predicate;
 
-/** Answers per second. They count when they come, so a queue that drains later cannot raise the number. */
+/**
+ * Answers per second. They count when they come, so a queue that drains later cannot raise the
+ * number.
+ */
 public final class Throughput extends AbstractMeasure implements ClientMeasure {
     public Throughput() {
         super(

@@ -40,7 +40,10 @@ final class WorkloadOutages extends ClientOutages {
         return nanos;
     };
 
-    /** The misses in a row that make an outage of only some keys. A lossy network causes two now and then. */
+    /**
+     * The misses in a row that make an outage of only some keys. A lossy network causes two now and
+     * then.
+     */
     private static final int FEWEST_MISSES_OF_KEYS = 3;
 
     private final Dossier run;
@@ -105,8 +108,8 @@ final class WorkloadOutages extends ClientOutages {
     }
 
     /**
-     * Whether some keys have not been served since a fault singled out their replicas, while other keys were. Otherwise their few
-     * requests miss by chance.
+     * Whether some keys have not been served since a fault singled out their replicas, while other
+     * keys were. Otherwise their few requests miss by chance.
      */
     private boolean lostReplicas(Misses misses, Interval time) {
         RequestSeries keys = misses.series();
@@ -148,7 +151,10 @@ final class WorkloadOutages extends ClientOutages {
                 Math.max(workload.toNanos(), timeOf(end).toNanos()));
     }
 
-    /** The outage as it is reported: it begins only at the first missed request if any client had been served before that. */
+    /**
+     * The outage as it is reported: it begins only at the first missed request if any client had
+     * been served before that.
+     */
     private Interval shownPart(Misses misses, Interval time) {
         long callNanos = misses.first().invokedNanos();
         return misses.series().part.answer(TIMELY_ANSWER_NANOS).getMin() < callNanos
@@ -166,7 +172,10 @@ final class WorkloadOutages extends ClientOutages {
                 && !OutageRules.isDown(part, time.toNanos());
     }
 
-    /** The unavailable time of a client that asks rarely. Each moment between two of its requests counts like the nearer request. */
+    /**
+     * The unavailable time of a client that asks rarely. Each moment between two of its requests
+     * counts like the nearer request.
+     */
     private List<Interval> estimate(Misses misses, Interval outage, long answerNanos) {
         Operation last = misses.last();
         if (last.ok() && last.returnedNanos() <= run.load().measuring().window().fromNanos()) {
@@ -191,7 +200,10 @@ final class WorkloadOutages extends ClientOutages {
                         .within(workload));
     }
 
-    /** The client's next answer on time of any kind after a late one, but not before the end of the outage. */
+    /**
+     * The client's next answer on time of any kind after a late one, but not before the end of the
+     * outage.
+     */
     private long nextAnswerNanos(Operation late, Interval outage) {
         return allSeries.stream()
                 .mapToLong(series -> series.answerAfter(late))
@@ -218,7 +230,10 @@ final class WorkloadOutages extends ClientOutages {
         return BinarySearch.firstIndex(requests, operation -> operation.id() >= request.id());
     }
 
-    /** The time from a request's call to its return, or to the next call if that comes first, as it can for an open client. */
+    /**
+     * The time from a request's call to its return, or to the next call if that comes first, as it
+     * can for an open client.
+     */
     private Interval timeOf(int index) {
         Operation request = requests.get(index);
         long nextNanos = index + 1 < requests.size()

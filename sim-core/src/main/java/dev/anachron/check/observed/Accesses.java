@@ -41,7 +41,10 @@ record Accesses(
         }
     }
 
-    /** A dequeue that finds nothing is a read. Any other may remove its item, of which the queue may have more. */
+    /**
+     * A dequeue that finds nothing is a read. Any other may remove its item, of which the queue may
+     * have more.
+     */
     private void addDequeue(Operation dequeue) {
         String key = dequeue.command().key();
         if (dequeue.ok() && Value.isEmpty(dequeue.value())) {
@@ -56,7 +59,10 @@ record Accesses(
         }
     }
 
-    /** The object's data type. For transactions it is inferred here, since the dossier does not split them by object. */
+    /**
+     * The object's data type. For transactions it is inferred here, since the dossier does not
+     * split them by object.
+     */
     ObjectKind kind(Dossier run) {
         return ofTransactions || changes.isEmpty()
                 ? ObjectKind.of(changes)

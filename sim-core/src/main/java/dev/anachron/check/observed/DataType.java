@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** How the values of one object show its changes. */
 sealed interface DataType permits ObservedRegister, ObservedCounter, ObservedItems {
 
-    /** Compares a read with the changes before it; null if its value does not tell. Reads must come in the order of their calls. */
+    /**
+     * Compares a read with the changes before it; null if its value does not tell. Reads must come
+     * in the order of their calls.
+     */
     @Nullable
     ObservedRead observe(Operation read);
 

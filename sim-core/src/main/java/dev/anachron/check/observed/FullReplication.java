@@ -46,7 +46,10 @@ public final class FullReplication {
                 .put(noted.node(), noted.atNanos());
     }
 
-    /** When the last replica got a write; {@link SimTime#NEVER} if some replica never got it, or may have lost it in a crash. */
+    /**
+     * When the last replica got a write; {@link SimTime#NEVER} if some replica never got it, or may
+     * have lost it in a crash.
+     */
     public long sinceNanos(Operation write) {
         Map<NodeId, Long> got = gains.getOrDefault(write.version(), Collections.emptyMap());
         long latestNanos = 0;

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ObjIntConsumer;
 
-/** Reports the items by which each read of a collection differs from the one before. Successive values are mostly alike. */
+/**
+ * Reports the items by which each read of a collection differs from the one before. Successive
+ * values are mostly alike.
+ */
 public final class ItemChanges {
     private final ObjIntConsumer<Value> listener;
     private final BitSet wordLengths = new BitSet();
@@ -20,7 +23,10 @@ public final class ItemChanges {
         this.listener = listener;
     }
 
-    /** Registers an appended word. A text does not mark its items, so every substring with such a length and first letter is reported. */
+    /**
+     * Registers an appended word. A text does not mark its items, so every substring with such a
+     * length and first letter is reported.
+     */
     public void expect(Value.Text word) {
         wordLengths.set(word.content().length());
         firstLetters.set(word.content().charAt(0));

@@ -36,7 +36,10 @@ final class ObservedItems implements DataType {
     /** The acknowledged changes, in the order of their answers. */
     private final List<Operation> acknowledged;
 
-    /** The items that the next read may have wrong. All others were right, and have not changed since. */
+    /**
+     * The items that the next read may have wrong. All others were right, and have not changed
+     * since.
+     */
     private final List<Item> toRecheck = new ArrayList<>();
 
     private final ItemChanges readDiff = new ItemChanges(this::countCopies);

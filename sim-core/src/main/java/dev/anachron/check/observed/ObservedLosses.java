@@ -38,7 +38,8 @@ public final class ObservedLosses {
     /**
      * Finds the losses of a run.
      *
-     * @param known the writes that are lost by other evidence; a sum that lacks them must not count twice
+     * @param known the writes that are lost by other evidence; a sum that lacks them must not count
+     *     twice
      */
     public ObservedLosses(Dossier run, List<Operation> known) {
         this.run = run;
@@ -58,7 +59,10 @@ public final class ObservedLosses {
         return List.copyOf(lost);
     }
 
-    /** A quick test that skips most objects: those without stale reads, or whose replicas only lag a little. */
+    /**
+     * A quick test that skips most objects: those without stale reads, or whose replicas only lag a
+     * little.
+     */
     private boolean mayHaveLost(ObservedObject object) {
         boolean faults = !run.timeline().stops().isEmpty()
                 || run.history().circumstances().finalReadsNanos() != SimTime.NEVER;
@@ -106,7 +110,10 @@ public final class ObservedLosses {
         }
     }
 
-    /** All coordinators of a database use the same copy, so it does not matter which of them acknowledged a write. */
+    /**
+     * All coordinators of a database use the same copy, so it does not matter which of them
+     * acknowledged a write.
+     */
     private boolean hasOneCopy(ObservedObject object) {
         return object.accesses().ofTransactions() && run.trace().aftermath().finalState() != null;
     }
@@ -124,7 +131,9 @@ public final class ObservedLosses {
         }
         Operation first = reads.get(from).read();
         boolean isMarkedFinal = run.history().isFinal(first);
-        List<Operation> last = reads.subList(from, reads.size()).stream().map(ObservedRead::read).toList();
+        List<Operation> last = reads.subList(from, reads.size()).stream()
+                .map(ObservedRead::read)
+                .toList();
         if (!isMarkedFinal
                 && !last.stream()
                         .allMatch(read -> SettlingTimes.of(run)
@@ -167,7 +176,10 @@ public final class ObservedLosses {
         return List.copyOf(lacked);
     }
 
-    /** Whether every replica got the write, and no read contradicts that: neither the last one, nor a strong one. */
+    /**
+     * Whether every replica got the write, and no read contradicts that: neither the last one, nor
+     * a strong one.
+     */
     private boolean wasOnlyLate(Operation write, ObservedObject object) {
         long sinceNanos = FullReplication.of(run).sinceNanos(write);
         List<ObservedRead> reads = object.reads();
@@ -185,7 +197,10 @@ public final class ObservedLosses {
         return sinceNanos != SimTime.NEVER;
     }
 
-    /** Whether all replicas show the same sum, unless each merely shows the additions that it acknowledged itself. */
+    /**
+     * Whether all replicas show the same sum, unless each merely shows the additions that it
+     * acknowledged itself.
+     */
     private static boolean isOneSum(ObservedObject counter, List<Operation> reads) {
         Map<NodeId, Long> acknowledgedByNode = new LinkedHashMap<>();
         counter.acknowledged()

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a read certainly lacks of the changes that were acknowledged before it began.
  *
- * @param read an operation, or a statement of a transaction with that transaction's number and times
+ * @param read an operation, or a statement of a transaction with that transaction's number and
+ *     times
  * @param first the missed change that was acknowledged first; null if it missed none
  * @param missed how many changes it missed at least
  */

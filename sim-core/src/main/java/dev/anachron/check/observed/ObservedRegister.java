@@ -63,7 +63,10 @@ final class ObservedRegister implements DataType {
         return acknowledged.missedSince(last, read);
     }
 
-    /** The operation by whose end the value had been written for the last time. Even a write without an answer has taken effect once it is read. */
+    /**
+     * The operation by whose end the value had been written for the last time. Even a write without
+     * an answer has taken effect once it is read.
+     */
     private @Nullable Operation source(Value value, Operation read) {
         Writes writers = byValue.get(value);
         Operation seen = firstReads.get(value);

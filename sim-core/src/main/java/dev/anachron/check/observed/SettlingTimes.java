@@ -20,16 +20,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a store had the time to show a write. Before that, a read that lacks it is only stale.
+ * Decides whether a store had the time to show a write. Before that, a read that lacks it is only
+ * stale.
  *
  * <p>Taking every last read as final would blame a correct store for a lagging replica.
  *
- * <p>In a store without a leader no node is in charge, so a read at one of several nodes proves no loss.
+ * <p>In a store without a leader no node is in charge, so a read at one of several nodes proves no
+ * loss.
  *
  * <p>A cluster's only node must show a write as soon as it has restarted.
  */
 final class SettlingTimes {
-    /** The time to show a write that the node in charge gets: the node that acknowledged it, or one that took over. */
+    /**
+     * The time to show a write that the node in charge gets: the node that acknowledged it, or one
+     * that took over.
+     */
     static final long OF_NODE_NANOS = SimTime.millis(500);
 
     /** The time that replicas get, as for {@code convergence}. */
@@ -115,7 +120,10 @@ final class SettlingTimes {
                 : null;
     }
 
-    /** Whether the node of a read is in charge of a write, because it acknowledged it or took over, and has recovered. */
+    /**
+     * Whether the node of a read is in charge of a write, because it acknowledged it or took over,
+     * and has recovered.
+     */
     boolean mustShow(Operation read, Operation write) {
         NodeId node = node(read);
         boolean onlyNode =
@@ -148,7 +156,10 @@ final class SettlingTimes {
                 && !new Interval(read.invokedNanos(), read.returnedNanos()).overlaps(anyNodeDown);
     }
 
-    /** Whether another read of the object has just lacked nothing, as on the other side of a split brain. */
+    /**
+     * Whether another read of the object has just lacked nothing, as on the other side of a split
+     * brain.
+     */
     private boolean isShownElsewhere(Operation read) {
         List<Long> times = freshReads.computeIfAbsent(read.command().key(), this::freshReadsOf);
         int first = firstIndex(times, nanos -> nanos > read.invokedNanos() - OF_NODE_NANOS);
@@ -163,7 +174,10 @@ final class SettlingTimes {
                 .toList();
     }
 
-    /** Whether the node of a read has taken writes since a fault, or has had the time to catch up after its own restart. */
+    /**
+     * Whether the node of a read has taken writes since a fault, or has had the time to catch up
+     * after its own restart.
+     */
     private boolean hasTakenOver(Operation read, Operation write) {
         Interval since = new Interval(write.returnedNanos(), read.invokedNanos());
         return (since.overlaps(disturbedTimes)
@@ -174,7 +188,10 @@ final class SettlingTimes {
                         && isCalm(read, OF_REPLICAS_NANOS));
     }
 
-    /** Whether the node must have applied its own recent addition by the read. If not, its absence could be taken for the loss of an older one. */
+    /**
+     * Whether the node must have applied its own recent addition by the read. If not, its absence
+     * could be taken for the loss of an older one.
+     */
     private boolean isInSum(Command.Add add, Operation addition, Operation read) {
         return add.answers()
                 ? addition.value() instanceof Value.Int ownSum
@@ -185,7 +202,10 @@ final class SettlingTimes {
                 : !downByNode.isEmpty() && isCalm(read, OF_NODE_NANOS);
     }
 
-    /** An answer that arrives after a restart may have left before the crash, so only a later change shows that the node works again. */
+    /**
+     * An answer that arrives after a restart may have left before the crash, so only a later change
+     * shows that the node works again.
+     */
     private boolean hasRecovered(NodeId node, Interval crash, Operation read) {
         return acknowledged(node, crash.toNanos(), read.invokedNanos()).stream()
                 .anyMatch(change -> change.invokedNanos() >= crash.fromNanos());

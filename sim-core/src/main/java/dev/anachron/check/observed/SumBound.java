@@ -58,7 +58,10 @@ final class SumBound {
         return steps;
     }
 
-    /** Whether a change in the other direction would explain a wrong sum, too, if it took effect twice. */
+    /**
+     * Whether a change in the other direction would explain a wrong sum, too, if it took effect
+     * twice.
+     */
     boolean isAmbiguous(RequestLog requests) {
         return !allowed.isEmpty()
                 && requests.repeatsAddition(allowed.getFirst().change.command().key(), -sign);

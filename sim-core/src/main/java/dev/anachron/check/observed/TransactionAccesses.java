@@ -18,7 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Divides transactions into operations on single objects. Each lasts as long as its transaction. */
+/**
+ * Divides transactions into operations on single objects. Each lasts as long as its transaction.
+ */
 final class TransactionAccesses {
     private final SortedMap<String, Accesses> objects = new TreeMap<>();
     private final History history;

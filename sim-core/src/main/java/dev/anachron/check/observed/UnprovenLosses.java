@@ -21,7 +21,10 @@ public final class UnprovenLosses {
         this.run = run;
     }
 
-    /** A write that reads never showed again after a crash of its node or for a long time, although its loss is not proven. */
+    /**
+     * A write that reads never showed again after a crash of its node or for a long time, although
+     * its loss is not proven.
+     */
     public Optional<Missing> suspected() {
         for (ObservedObject object : ObservedObject.of(run)) {
             ObservedRead last = object.lastRead();
@@ -38,7 +41,9 @@ public final class UnprovenLosses {
 
     /** Whether reads show that nothing is lost. */
     public boolean areRuledOut() {
-        List<ObservedObject> changed = ObservedObject.of(run).stream().filter(object -> object.acknowledged().findAny().isPresent()).toList();
+        List<ObservedObject> changed = ObservedObject.of(run).stream()
+                .filter(object -> object.acknowledged().findAny().isPresent())
+                .toList();
         return run.clientsOnly()
                 ? changed.stream()
                         .anyMatch(object -> !(object.type() instanceof ObservedRegister)
@@ -48,7 +53,10 @@ public final class UnprovenLosses {
                         && changed.stream().anyMatch(UnprovenLosses::wasTested);
     }
 
-    /** Whether the last read lacks nothing and follows the last crash, and no change can have hidden a loss. */
+    /**
+     * Whether the last read lacks nothing and follows the last crash, and no change can have hidden
+     * a loss.
+     */
     private boolean isConfirmed(ObservedObject object) {
         ObservedRead last = object.lastRead();
         return last != null
@@ -57,7 +65,10 @@ public final class UnprovenLosses {
                 && !mayHideLoss(object);
     }
 
-    /** Once something has gone wrong, a change that overwrites or removes can hide a loss, and so can an addition without an answer. */
+    /**
+     * Once something has gone wrong, a change that overwrites or removes can hide a loss, and so
+     * can an addition without an answer.
+     */
     private boolean mayHideLoss(ObservedObject object) {
         Aftermath aftermath = run.trace().aftermath();
         long troubleNanos = Stream.of(

@@ -70,7 +70,10 @@ public final class Writes {
                 : left;
     }
 
-    /** The changes that began after an operation had ended, and were acknowledged before a read began. Null is the start. */
+    /**
+     * The changes that began after an operation had ended, and were acknowledged before a read
+     * began. Null is the start.
+     */
     List<Operation> between(@Nullable Operation earlier, Operation read) {
         List<Operation> found = new ArrayList<>();
         for (int i = firstAfter(earlier), end = calledBy(read.invokedNanos()); i < end; i++) {
@@ -81,7 +84,10 @@ public final class Writes {
         return found;
     }
 
-    /** The number and the first of the changes of {@link #between}. It looks only at both ends, since a cut-off replica misses more with every read. */
+    /**
+     * The number and the first of the changes of {@link #between}. It looks only at both ends,
+     * since a cut-off replica misses more with every read.
+     */
     ObservedRead missedSince(@Nullable Operation earlier, Operation read) {
         Operation first = null;
         int count = 0;

@@ -29,7 +29,9 @@ public abstract class OrderChecker extends AbstractChecker {
     /** The verdict on a history in which no read returned a value that was never written. */
     public abstract Verdict decide(Dependencies dependencies);
 
-    /** Whether the checker needs to know what each client had heard of, which takes {@link Clocks}. */
+    /**
+     * Whether the checker needs to know what each client had heard of, which takes {@link Clocks}.
+     */
     public boolean needsClocks() {
         return true;
     }
@@ -69,9 +71,9 @@ public abstract class OrderChecker extends AbstractChecker {
     }
 
     /**
-     * The verdict on a run. What a counter returned depends on all changes before, and the store may
-     * have lost or repeated some. So the store's order proves that a model holds only if it gives
-     * every answer. Otherwise the answers decide.
+     * The verdict on a run. What a counter returned depends on all changes before, and the store
+     * may have lost or repeated some. So the store's order proves that a model holds only if it
+     * gives every answer. Otherwise the answers decide.
      */
     @Override
     public Verdict check(Dossier run) {
@@ -90,8 +92,9 @@ public abstract class OrderChecker extends AbstractChecker {
     }
 
     /**
-     * The verdict by a run's versions, unless the answers alone show a breach: a version does not tell that a set has lost
-     * an item. So versions that do not give the answers prove nothing, either.
+     * The verdict by a run's versions, unless the answers alone show a breach: a version does not
+     * tell that a set has lost an item. So versions that do not give the answers prove nothing,
+     * either.
      */
     public static Verdict byVersionsAndAnswers(
             Dependencies deps, Function<Dependencies, Verdict> judge) {
@@ -107,7 +110,10 @@ public abstract class OrderChecker extends AbstractChecker {
         return unproven || SessionSearch.contests(byAnswers) ? byAnswers : first;
     }
 
-    /** Judges again by the answers alone if versions only guessed which change was seen, since a guess proves no violation. */
+    /**
+     * Judges again by the answers alone if versions only guessed which change was seen, since a
+     * guess proves no violation.
+     */
     private Verdict unlessAnswersDiffer(Dependencies deps, Verdict asStored) {
         if (requiredOrder != Asked.ANY || !deps.sourcesByStore()) {
             return asStored;
@@ -123,7 +129,10 @@ public abstract class OrderChecker extends AbstractChecker {
         return needsClocks() && Clocks.tooLarge(deps) ? Verdict.unknown("") : decide(deps);
     }
 
-    /** Judges all shards together, because the model covers all objects. A guess may settle an open verdict. */
+    /**
+     * Judges all shards together, because the model covers all objects. A guess may settle an open
+     * verdict.
+     */
     @Override
     public Verdict judge(Dossier run) {
         Verdict verdict = check(run);

@@ -1,24 +1,31 @@
 /**
- * Checkers of the consistency models that are weaker than linearizability. They judge which read saw
- * which change, and in which order.
+ * Checkers of the consistency models that are weaker than linearizability. They judge which read
+ * saw which change, and in which order.
  *
  * <table>
  * <caption>Model, algorithm and paper, class</caption>
  * <tr><th>Model</th><th>How it is decided</th><th>Where</th></tr>
- * <tr><td>sequential</td><td>edges that every order must have are added until nothing new follows (saturation); then an
- *     order is searched for, since the problem is NP-complete (Gibbons and Korach 1997)</td><td>{@link
- *     dev.anachron.check.sequential.Sequential}, {@link dev.anachron.check.order.inference.Saturation}</td></tr>
- * <tr><td>causal, pram</td><td>the bad patterns <i>CyclicHB</i> and <i>WriteHBInitRead</i> for each session
- *     (Bouajjani, Enea, Guerraoui and Hamza, POPL 2017)</td><td>{@link dev.anachron.check.causal.Causal}, {@link
- *     dev.anachron.check.session.Pram}, {@link dev.anachron.check.order.inference.Views}</td></tr>
- * <tr><td>causal-convergence</td><td>the bad pattern <i>CyclicCF</i> (the same paper)</td><td>{@link
- *     dev.anachron.check.causal.CausalConvergence}, {@link dev.anachron.check.order.inference.Saturation}</td></tr>
- * <tr><td>monotonic-writes, writes-follow-reads, consistent-prefix</td><td>a cycle in the order that the model asks
- *     for; for the first two, also a read that lacks a predecessor of what its client has seen (Terry and others
- *     1994)</td><td>{@link dev.anachron.check.order.predecessor.Propagation}, {@link dev.anachron.check.session.MonotonicWrites}, {@link
- *     dev.anachron.check.session.WritesFollowReads}, {@link dev.anachron.check.prefix.ConsistentPrefix}</td></tr>
- * <tr><td>monotonic-reads, read-your-writes</td><td>one pass over each session (Terry and others 1994)</td><td>{@link
- *     dev.anachron.check.session.MonotonicReads}, {@link dev.anachron.check.session.ReadYourWrites}</td></tr>
+ * <tr><td>sequential</td><td>edges that every order must have are added until nothing new follows
+ *     (saturation); then an order is searched for, since the problem is NP-complete (Gibbons and
+ *     Korach 1997)</td><td>{@link dev.anachron.check.sequential.Sequential},
+ *     {@link dev.anachron.check.order.inference.Saturation}</td></tr>
+ * <tr><td>causal, pram</td><td>the bad patterns <i>CyclicHB</i> and <i>WriteHBInitRead</i> for each
+ *     session (Bouajjani, Enea, Guerraoui and Hamza, POPL 2017)</td>
+ *     <td>{@link dev.anachron.check.causal.Causal}, {@link dev.anachron.check.session.Pram},
+ *     {@link dev.anachron.check.order.inference.Views}</td></tr>
+ * <tr><td>causal-convergence</td><td>the bad pattern <i>CyclicCF</i> (the same paper)</td>
+ *     <td>{@link dev.anachron.check.causal.CausalConvergence},
+ *     {@link dev.anachron.check.order.inference.Saturation}</td></tr>
+ * <tr><td>monotonic-writes, writes-follow-reads, consistent-prefix</td><td>a cycle in the order
+ *     that the model asks for; for the first two, also a read that lacks a predecessor of what its
+ *     client has seen (Terry and others 1994)</td>
+ *     <td>{@link dev.anachron.check.order.predecessor.Propagation},
+ *     {@link dev.anachron.check.session.MonotonicWrites},
+ *     {@link dev.anachron.check.session.WritesFollowReads},
+ *     {@link dev.anachron.check.prefix.ConsistentPrefix}</td></tr>
+ * <tr><td>monotonic-reads, read-your-writes</td><td>one pass over each session (Terry and others
+ *     1994)</td><td>{@link dev.anachron.check.session.MonotonicReads},
+ *     {@link dev.anachron.check.session.ReadYourWrites}</td></tr>
  * </table>
  *
  * <p>The checkers extend {@link OrderChecker}. Each package below this one does a step of their

@@ -19,8 +19,8 @@ import dev.anachron.subject.Promise;
  * every read returns the result of some prefix of it, even an old one.
  *
  * <p>A read of a register shows only the last change of a prefix. So registers show a breach only
- * by a value that was never written, or if the store's log has a client's changes out of order. Sets
- * and lists show more.
+ * by a value that was never written, or if the store's log has a client's changes out of order.
+ * Sets and lists show more.
  */
 public final class ConsistentPrefix extends OrderChecker {
     public ConsistentPrefix() {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the latest operation by one time, among those whose other time has passed: the write that began last, of all that had ended by 2 s. */
+/**
+ * Finds the latest operation by one time, among those whose other time has passed: the write that
+ * began last, of all that had ended by 2 s.
+ */
 final class Latest {
     private final long[] cutoffNanos;
     private final Operation[] latest;

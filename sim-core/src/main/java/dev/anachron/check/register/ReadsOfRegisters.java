@@ -13,7 +13,10 @@ import dev.anachron.subject.Promise;
 
 import java.util.Collection;
 
-/** The base class of the checkers {@link Regular} and {@link Safe}. It judges each read of each register separately, and skips other objects. */
+/**
+ * The base class of the checkers {@link Regular} and {@link Safe}. It judges each read of each
+ * register separately, and skips other objects.
+ */
 public abstract class ReadsOfRegisters extends AbstractChecker {
     /** The verdict on a history without registers. */
     public static final Verdict NOT_JUDGED = Verdict.untested(

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Percentiles of durations by the nearest rank: the p-th is the least sample that p percent do not exceed. Waits without an
- * answer rank behind all answers.
+ * Percentiles of durations by the nearest rank: the p-th is the least sample that p percent do not
+ * exceed. Waits without an answer rank behind all answers.
  */
 public final class Quantiles {
     /**
@@ -96,7 +96,10 @@ public final class Quantiles {
         return nanos.length;
     }
 
-    /** The sample with this rank, from 0. A request without an answer is never shown as faster than one with it. */
+    /**
+     * The sample with this rank, from 0. A request without an answer is never shown as faster than
+     * one with it.
+     */
     public Sample ranked(int rank) {
         return rank < answers
                 ? Sample.of(nanos[rank])
@@ -113,7 +116,10 @@ public final class Quantiles {
         return at(50);
     }
 
-    /** Whether there are enough samples for a percentile to differ from the maximum: a p99 needs 100. Tables and charts show no other. */
+    /**
+     * Whether there are enough samples for a percentile to differ from the maximum: a p99
+     * needs 100. Tables and charts show no other.
+     */
     public static boolean exists(double percentile, double samples) {
         return samples * (100 - percentile) >= 100 - 1e-6;
     }

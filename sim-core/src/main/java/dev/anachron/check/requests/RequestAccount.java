@@ -43,16 +43,25 @@ public record RequestAccount(
     /** With fewer operations than this, there is no typical latency. */
     public static final int FEWEST = 5;
 
-    /** If at least one request in this many is pending at the end, the pending ones may be a backlog of overload. */
+    /**
+     * If at least one request in this many is pending at the end, the pending ones may be a backlog
+     * of overload.
+     */
     private static final int MANY_PENDING_ONE_IN = 10;
 
     private static final double OVERDUE_FACTOR = 1.5;
 
-    /** With only reads and writes, kinds and measures divide the requests in the same way, and share their accounts. */
+    /**
+     * With only reads and writes, kinds and measures divide the requests in the same way, and share
+     * their accounts.
+     */
     private static final Dossier.Retained<Boolean> ONLY_READS_AND_WRITES =
             RequestAccount::hasOnlyReadsAndWrites;
 
-    /** The key of the account of one kind. {@code clients} names a client, group or region, or is empty for all. */
+    /**
+     * The key of the account of one kind. {@code clients} names a client, group or region, or is
+     * empty for all.
+     */
     private record OfKind(OperationKind kind, String clients)
             implements Dossier.Retained<RequestAccount> {
         @Override
@@ -82,7 +91,10 @@ public record RequestAccount(
         return of(run, "").stream().filter(account -> account.sent.count() > 0).toList();
     }
 
-    /** Makes an account for each kind that a client, group or region offered; the empty name means all. */
+    /**
+     * Makes an account for each kind that a client, group or region offered; the empty name means
+     * all.
+     */
     public static List<RequestAccount> of(Dossier run, String clients) {
         return (run.answer(ONLY_READS_AND_WRITES)
                         ? Stream.of(OperationKind.READ, OperationKind.WRITE)
@@ -92,14 +104,19 @@ public record RequestAccount(
                 .toList();
     }
 
-    /** Divides the requests as measures do: plain reads, or all other operations except those on locks. */
+    /**
+     * Divides the requests as measures do: plain reads, or all other operations except those on
+     * locks.
+     */
     public static RequestAccount of(Dossier run, boolean reads, String clients) {
         return run.answer(new ReadsOrWrites(reads, clients));
     }
 
     /** Gives the account of the reads, which is empty if there were none. */
     public static Optional<RequestAccount> ofReads(Dossier run) {
-        return of(run).stream().filter(account -> account.kind == OperationKind.READ).findFirst();
+        return of(run).stream()
+                .filter(account -> account.kind == OperationKind.READ)
+                .findFirst();
     }
 
     private static boolean hasOnlyReadsAndWrites(Dossier run) {
@@ -157,8 +174,9 @@ public record RequestAccount(
         List<Operation> overdue = overdue(unended, ended.answered(), samples.size(), run);
         abandoned.addAll(overdue);
         int pending = unended.size() - overdue.size();
-        Quantiles sent =
-                ended.plus(overdue.stream().map(operation -> RequestWaits.sample(operation, run)).toList());
+        Quantiles sent = ended.plus(overdue.stream()
+                .map(operation -> RequestWaits.sample(operation, run))
+                .toList());
 
         return new RequestAccount(
                 kind,
@@ -171,7 +189,10 @@ public record RequestAccount(
                 sent.plus(SkippedRequests.estimates(run, commands, clients)));
     }
 
-    /** The operations to examine: only those of one client if just one matches, which saves a pass over the whole history. */
+    /**
+     * The operations to examine: only those of one client if just one matches, which saves a pass
+     * over the whole history.
+     */
     private static List<Operation> candidates(Dossier run, Predicate<NodeId> clients) {
         List<NodeId> some =
                 run.byClient().keySet().stream().filter(clients).limit(2).toList();
@@ -180,7 +201,10 @@ public record RequestAccount(
                 : run.history().operations();
     }
 
-    /** The open operations that waited far longer than any answer of their kind took; all of them if they are a growing backlog. */
+    /**
+     * The open operations that waited far longer than any answer of their kind took; all of them if
+     * they are a growing backlog.
+     */
     private static List<Operation> overdue(
             List<Operation> unended, Quantiles answerTimes, int ended, Dossier run) {
         if (unended.isEmpty() || answerTimes.count() < FEWEST) {
@@ -223,9 +247,13 @@ public record RequestAccount(
         return Stream.concat(timedOut.stream(), abandoned.stream()).toList();
     }
 
-    /** Lists the requests that were overdue when the run ended, and might have been answered later. */
+    /**
+     * Lists the requests that were overdue when the run ended, and might have been answered later.
+     */
     public List<Operation> unfinished() {
-        return abandoned.stream().filter(operation -> operation.returnedNanos() == SimTime.NEVER).toList();
+        return abandoned.stream()
+                .filter(operation -> operation.returnedNanos() == SimTime.NEVER)
+                .toList();
     }
 
     /** The words for what happened to the requests that did not succeed. */

@@ -33,7 +33,10 @@ public final class RequestWaits {
                 && waitNanos(operation, run.endNanos()) <= run.answer(OVERDUE_NANOS);
     }
 
-    /** An open operation is overdue if it has waited longer than all others, or for a second and longer than 99 % of them. */
+    /**
+     * An open operation is overdue if it has waited longer than all others, or for a second and
+     * longer than 99 % of them.
+     */
     private static long overdueNanos(Dossier run) {
         List<Sample> ended = new ArrayList<>();
         long longestNanos = 0;

@@ -15,11 +15,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the latencies of the requests that clients with a {@code rate} skipped. Without them an outage counts as a few
- * slow operations (Gil Tene's "coordinated omission").
+ * Estimates the latencies of the requests that clients with a {@code rate} skipped. Without them an
+ * outage counts as a few slow operations (Gil Tene's "coordinated omission").
  *
- * <p>A skipped request fares like the next one of its kind that the client did send. If it was due during an operation of
- * that kind, or during one that missed its deadline, it does not end before that operation. The queues that it would have caused are unknown.
+ * <p>A skipped request fares like the next one of its kind that the client did send. If it was due
+ * during an operation of that kind, or during one that missed its deadline, it does not end before
+ * that operation. The queues that it would have caused are unknown.
  */
 final class SkippedRequests {
     private SkippedRequests() {}
@@ -69,7 +70,10 @@ final class SkippedRequests {
         return next == 0 ? null : all.get(next - 1);
     }
 
-    /** How long the busy request still took after {@code dueNanos}; 0 if it met its deadline, since local reads stay quick beside distant writes. */
+    /**
+     * How long the busy request still took after {@code dueNanos}; 0 if it met its deadline, since
+     * local reads stay quick beside distant writes.
+     */
     private static long restOfMissedWaitNanos(Operation busy, long dueNanos, Dossier run) {
         long waitNanos = RequestWaits.waitNanos(busy, run.endNanos());
         return waitNanos < ClientDeadline.nanos(busy, run.load())
@@ -77,7 +81,10 @@ final class SkippedRequests {
                 : busy.invokedNanos() + waitNanos - dueNanos;
     }
 
-    /** The client's requests of the same kind as a skipped one; requests of any kind, if the client never got to send one. */
+    /**
+     * The client's requests of the same kind as a skipped one; requests of any kind, if the client
+     * never got to send one.
+     */
     private static List<Operation> examples(
             NodeId client, Predicate<Command> commands, Dossier run) {
         List<Operation> all = run.byClient().getOrDefault(client, List.of());

@@ -23,9 +23,10 @@ import dev.anachron.subject.Promise;
  * multiprocess programs", 1979): there is one order of all operations that keeps the order of each
  * session, in which each read returns the last change of its object.
  *
- * <p>If the order of the store is known, it usually explains the answers, and is quickly tried. If it
- * does not, another order may. To find it is NP-complete (Gibbons and Korach, "Testing shared memories", 1997): first all edges that follow
- * for certain are added, then a search with a budget looks for an order.
+ * <p>If the order of the store is known, it usually explains the answers, and is quickly tried. If
+ * it does not, another order may. To find it is NP-complete (Gibbons and Korach, "Testing shared
+ * memories", 1997): first all edges that follow for certain are added, then a search with a budget
+ * looks for an order.
  */
 public final class Sequential extends OrderChecker {
     private static final int MAX_ROUNDS = 40;
@@ -96,7 +97,10 @@ public final class Sequential extends OrderChecker {
         };
     }
 
-    /** The verdict on a linearizable run, which needs no search. It is "untested" if no read could have broken the model. */
+    /**
+     * The verdict on a linearizable run, which needs no search. It is "untested" if no read could
+     * have broken the model.
+     */
     public static Verdict ofLinearizable(Dossier run) {
         Dependencies deps = Dependencies.of(run);
         if (Clocks.tooLarge(deps)) {

@@ -65,7 +65,10 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
         return all;
     }
 
-    /** Combines the proof with the reads that went back. Its sentence stays if it names the only such read; otherwise a new one counts them. */
+    /**
+     * Combines the proof with the reads that went back. Its sentence stays if it names the only
+     * such read; otherwise a new one counts them.
+     */
     private static BackwardReads counted(
             Verdict proof, SortedMap<Integer, BackwardRead> all, Dossier part) {
         List<Operation> named = ProofRoles.operations(proof.evidence(), part);

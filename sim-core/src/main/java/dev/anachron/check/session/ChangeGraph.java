@@ -78,7 +78,10 @@ final class ChangeGraph {
         to.in.add(from);
     }
 
-    /** The operations on a cycle through two changes, by Kosaraju's algorithm; empty if there is none. */
+    /**
+     * The operations on a cycle through two changes, by Kosaraju's algorithm; empty if there is
+     * none.
+     */
     List<Integer> cycle() {
         Deque<Node> finished = new ArrayDeque<>();
         changes.values().forEach(change -> visit(change, finished));

@@ -70,7 +70,10 @@ final class EqualAnswers {
                         : hasItems(read, seen, known, ownChanges));
     }
 
-    /** Whether the additions that a read missed total zero, so that a new enough version has the same sum. */
+    /**
+     * Whether the additions that a read missed total zero, so that a new enough version has the
+     * same sum.
+     */
     private boolean cancelOut(Operation read, Version seen, Operation known) {
         Map.Entry<Version, Long> sumAtRead = sums.floorEntry(seen);
         NavigableMap<Version, Operation> sameSum =
@@ -80,7 +83,9 @@ final class EqualAnswers {
         return next != null && !read.precedes(next.getValue()) && !read.value().equals(Value.NIL);
     }
 
-    /** Whether each item that the client changed after the read's version is as the client left it. */
+    /**
+     * Whether each item that the client changed after the read's version is as the client left it.
+     */
     private boolean hasItems(
             Operation read, Version seen, Operation known, List<Operation> ownChanges) {
         Value.Items shown = Value.Items.of(read.value());

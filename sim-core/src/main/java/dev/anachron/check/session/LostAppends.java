@@ -37,7 +37,8 @@ final class LostAppends {
     /**
      * The first breach; null if there is none.
      *
-     * @param ofOwnChanges whether a client knows its own appends; otherwise it knows what it has read
+     * @param ofOwnChanges whether a client knows its own appends; otherwise it knows what it has
+     *     read
      */
     static @Nullable Verdict broken(Dependencies deps, boolean ofOwnChanges) {
         boolean[] judged = ambiguous(deps);
@@ -76,7 +77,10 @@ final class LostAppends {
                         known.merge(element, new Least(count, operation), merge));
     }
 
-    /** By object, whether all changes append to the same type, and some read does not tell which it saw. */
+    /**
+     * By object, whether all changes append to the same type, and some read does not tell which it
+     * saw.
+     */
     private static boolean[] ambiguous(Dependencies deps) {
         boolean[] ambiguous = new boolean[deps.objects()];
         for (int i = 0; i < deps.size(); i++) {

@@ -37,7 +37,10 @@ public final class MonotonicReads extends AbstractChecker {
         return super.judge(run);
     }
 
-    /** The numbers of all reads that went back, which the verdict counts; none unless it is violated. */
+    /**
+     * The numbers of all reads that went back, which the verdict counts; none unless it is
+     * violated.
+     */
     public static SortedSet<Integer> wentBack(Dossier run) {
         return run.answer(WENT_BACK);
     }

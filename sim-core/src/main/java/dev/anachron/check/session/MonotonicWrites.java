@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Monotonic writes (Terry and others, 1994) demands two things: the changes of a client take effect
- * in its order, and none is seen without the earlier ones ({@link Propagation}). A wrong order shows
- * in a list or a set, whose reads contain all changes, or in the order in which the store applied
- * the changes, if this is known. That order also shows a change that was sent twice and applied
- * again after a later one.
+ * in its order, and none is seen without the earlier ones ({@link Propagation}). A wrong order
+ * shows in a list or a set, whose reads contain all changes, or in the order in which the store
+ * applied the changes, if this is known. That order also shows a change that was sent twice and
+ * applied again after a later one.
  */
 public final class MonotonicWrites extends OrderChecker {
     private final long budget;

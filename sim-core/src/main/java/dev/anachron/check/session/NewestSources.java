@@ -7,7 +7,10 @@ import dev.anachron.history.Operation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Remembers, for each writer of a register, the newest of its changes that a client has read. That exposes a later read of an older change. */
+/**
+ * Remembers, for each writer of a register, the newest of its changes that a client has read. That
+ * exposes a later read of an older change.
+ */
 final class NewestSources {
     private final Dependencies deps;
 

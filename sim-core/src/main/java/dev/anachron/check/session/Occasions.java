@@ -44,7 +44,10 @@ public final class Occasions {
                 || model.equals(Promise.MONOTONIC_READS);
     }
 
-    /** Whether the model's own checker is certain to agree with {@link #exist}, so that it need not run. */
+    /**
+     * Whether the model's own checker is certain to agree with {@link #exist}, so that it need not
+     * run.
+     */
     public static boolean areCertain(Promise model, Dossier run) {
         return areKnown(model)
                 && run.answer(HAS_ONLY_READS_AND_WRITES)

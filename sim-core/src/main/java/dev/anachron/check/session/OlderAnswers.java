@@ -23,14 +23,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds all reads of one object whose answer is older than one that their client had read before.
- * The check needs no versions. A change explains a read only if it began before the read ended. This uses
- * real time, so it only counts the reads of a history that is already known to violate monotonic
- * reads.
+ * The check needs no versions. A change explains a read only if it began before the read ended.
+ * This uses real time, so it only counts the reads of a history that is already known to violate
+ * monotonic reads.
  */
 final class OlderAnswers {
     private final BiPredicate<Operation, Operation> older;
 
-    /** The changes that leave a value in a register, or put an item into a set, a list or a text. */
+    /**
+     * The changes that leave a value in a register, or put an item into a set, a list or a text.
+     */
     private final Map<Value, Writes> producers = new LinkedHashMap<>();
 
     private final Map<Value, Writes> removers = new LinkedHashMap<>();
@@ -52,7 +54,10 @@ final class OlderAnswers {
         @Nullable
         Operation newest;
 
-        /** The first change that can have left this value; of a counter, the last read that showed an addition. */
+        /**
+         * The first change that can have left this value; of a counter, the last read that showed
+         * an addition.
+         */
         @Nullable
         Operation source;
 

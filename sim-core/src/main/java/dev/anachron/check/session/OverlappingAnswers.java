@@ -35,7 +35,8 @@ final class OverlappingAnswers {
     /**
      * The first breach; null if there is none.
      *
-     * @param ofOwnChanges whether a client knows its own changes; otherwise it knows what it has read
+     * @param ofOwnChanges whether a client knows its own changes; otherwise it knows what it has
+     *     read
      */
     static @Nullable Verdict broken(Dependencies deps, boolean ofOwnChanges) {
         if (!deps.clientOrder().anyOpen()) {

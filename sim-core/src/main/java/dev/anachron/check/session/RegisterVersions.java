@@ -16,7 +16,10 @@ import java.util.List;
 final class RegisterVersions {
     private RegisterVersions() {}
 
-    /** The whole run, or else the changes of its registers and the reads that name one, with that change's version. */
+    /**
+     * The whole run, or else the changes of its registers and the reads that name one, with that
+     * change's version.
+     */
     static Dossier of(Dossier part) {
         Dependencies deps = Dependencies.of(part);
         if (deps.knowledge().byStore()) {

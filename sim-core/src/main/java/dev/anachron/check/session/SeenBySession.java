@@ -142,12 +142,18 @@ final class SeenBySession {
         return deps.operation(earlier).precedesInSession(deps.operation(later));
     }
 
-    /** Whether {@link ReadsGoBack} judges this read instead: the last change of a counter, a list or a set says little about its answer. */
+    /**
+     * Whether {@link ReadsGoBack} judges this read instead: the last change of a counter, a list or
+     * a set says little about its answer.
+     */
     private boolean leftToVersions(int read) {
         return deps.knowledge().byStore() && !deps.isRegister(deps.object(read));
     }
 
-    /** Whether the read's source is merely a newer change with the same value, which the read need not have seen. */
+    /**
+     * Whether the read's source is merely a newer change with the same value, which the read need
+     * not have seen.
+     */
     private boolean countsAsNewer(int read) {
         int source = deps.source(read);
         return deps.knowledge().byStore()
@@ -157,7 +163,10 @@ final class SeenBySession {
                                 && deps.operation(read).value().equals(Value.NIL)));
     }
 
-    /** If only one request wrote a value, a read of it saw that request, even if a retry got the newer version. */
+    /**
+     * If only one request wrote a value, a read of it saw that request, even if a retry got the
+     * newer version.
+     */
     private boolean hasSeveralWriters(int read) {
         if (writeCounts.isEmpty()) {
             for (int i = 0; i < deps.size(); i++) {
@@ -200,12 +209,16 @@ final class SeenBySession {
 
         private int previous = Dependencies.NONE;
 
-        /** The read that began last, and the first of the reads in a row that returned its change. */
+        /**
+         * The read that began last, and the first of the reads in a row that returned its change.
+         */
         private int latest = Dependencies.NONE;
 
         private int since = Dependencies.NONE;
 
-        /** Like {@code latest} and {@code since}, but among the reads that returned another change. */
+        /**
+         * Like {@code latest} and {@code since}, but among the reads that returned another change.
+         */
         private int other = Dependencies.NONE;
 
         private int otherSince = Dependencies.NONE;
@@ -237,7 +250,10 @@ final class SeenBySession {
             return Dependencies.NONE;
         }
 
-        /** The earlier read that proves that this one is too old; {@link Dependencies#NONE} for none. */
+        /**
+         * The earlier read that proves that this one is too old; {@link Dependencies#NONE} for
+         * none.
+         */
         private int newerRead(int read) {
             int source = deps.source(read);
             boolean again = latest >= 0 && deps.source(latest) == source;
@@ -284,8 +300,9 @@ final class SeenBySession {
     }
 
     /**
-     * For read your writes: the changes that were acknowledged. What a client had read of a register
-     * before it changed it is older than its change. So it must not come back, nor anything older.
+     * For read your writes: the changes that were acknowledged. What a client had read of a
+     * register before it changed it is older than its change. So it must not come back, nor
+     * anything older.
      */
     private final class OwnChanges implements Sight {
         private final IntList changes = new IntList();

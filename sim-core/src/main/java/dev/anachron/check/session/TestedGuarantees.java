@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Tells whether some client made the two operations that a session guarantee relates. If none did, the history does not test the guarantee. */
+/**
+ * Tells whether some client made the two operations that a session guarantee relates. If none did,
+ * the history does not test the guarantee.
+ */
 public final class TestedGuarantees {
     private TestedGuarantees() {}
 
@@ -33,7 +36,10 @@ public final class TestedGuarantees {
         return follows(history, TestedGuarantees::change, TestedGuarantees::change, false);
     }
 
-    /** Whether some client changed something after a read. Any answer counts as a read; a conditional change or a dequeue is both. */
+    /**
+     * Whether some client changed something after a read. Any answer counts as a read; a
+     * conditional change or a dequeue is both.
+     */
     static boolean changeAfterRead(History history) {
         return follows(
                         history,
@@ -47,7 +53,10 @@ public final class TestedGuarantees {
                                 command.conditional() || command instanceof Command.Dequeue);
     }
 
-    /** Turns a valid verdict into "untested" unless {@code tested}, since a search succeeds even if nothing could have gone wrong. */
+    /**
+     * Turns a valid verdict into "untested" unless {@code tested}, since a search succeeds even if
+     * nothing could have gone wrong.
+     */
     static Verdict untestedUnless(boolean tested, Verdict verdict, String reason) {
         return tested || verdict.status() != Status.VALID
                 ? verdict
@@ -62,7 +71,9 @@ public final class TestedGuarantees {
         return !operation.isRead() && operation.outcome() != Outcome.FAIL;
     }
 
-    /** Whether a client began a {@code second} operation after its {@code first} one was answered. */
+    /**
+     * Whether a client began a {@code second} operation after its {@code first} one was answered.
+     */
     static boolean follows(
             History history,
             Predicate<Operation> first,

@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class WritesFollowReads extends OrderChecker {
     private static final String UNTESTED = "no client changed anything after a read.";
 
-    /** The order in which each change follows what its client had read, and whether any change does. */
+    /**
+     * The order in which each change follows what its client had read, and whether any change does.
+     */
     private static final class DemandedOrder {
         private final Dependencies deps;
         private final Order order;
@@ -60,7 +62,10 @@ public final class WritesFollowReads extends OrderChecker {
             return false;
         }
 
-        /** Adds edges from each read to the next, and from the last read to each change, so that not every pair needs an edge. */
+        /**
+         * Adds edges from each read to the next, and from the last read to each change, so that not
+         * every pair needs an edge.
+         */
         private void linkChain(int[] chain) {
             int lastRead = chain.length == 0
                     ? Dependencies.NONE
@@ -89,7 +94,9 @@ public final class WritesFollowReads extends OrderChecker {
         }
     }
 
-    /** The simplest breach: a change that the store keeps before the one that its client had read. */
+    /**
+     * The simplest breach: a change that the store keeps before the one that its client had read.
+     */
     private static @Nullable Verdict reversed(Dependencies deps) {
         int[] lastRead = new int[deps.objects()];
         for (int client = 0; client < deps.clientOrder().clients(); client++) {

@@ -83,7 +83,10 @@ public final class Atomicity {
         return delta;
     }
 
-    /** The greatest shift that any conflict demands if reads already count as called this much earlier; 0 without a conflict. */
+    /**
+     * The greatest shift that any conflict demands if reads already count as called this much
+     * earlier; 0 without a conflict.
+     */
     private long requiredShift(long earlierNanos) {
         List<Cluster> inOrder = clusters.inOrder();
         Cluster[] farthest = new Cluster[inOrder.size()];
@@ -128,9 +131,9 @@ public final class Atomicity {
 
     /**
      * A number k for which some order exists in which each read returns one of the k latest writes.
-     * The number is 1 if, and only if, the register is linearizable. If it is more than 2, a smaller number
-     * may be possible, because only one order is tried: that in which clients first knew the
-     * values. {@link Integer#MAX_VALUE} if no number is enough.
+     * The number is 1 if, and only if, the register is linearizable. If it is more than 2, a
+     * smaller number may be possible, because only one order is tried: that in which clients first
+     * knew the values. {@link Integer#MAX_VALUE} if no number is enough.
      */
     public int versions() {
         long delta = deltaNanos();

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class CommitTimes permits LoggedCommits, LeaderlessCommits {
 
-    /** Holds the question in a class of its own: threads could deadlock if initialising CommitTimes needed its subclasses. */
+    /**
+     * Holds the question in a class of its own: threads could deadlock if initialising CommitTimes
+     * needed its subclasses.
+     */
     private static final class Choice {
         static final Dossier.Retained<CommitTimes> QUESTION =
                 part -> WriteOrder.of(part).leaderless()
@@ -43,17 +46,23 @@ public abstract sealed class CommitTimes permits LoggedCommits, LeaderlessCommit
     }
 
     /**
-     * The changes that a read's answer lacks, and that were committed before the read began. A change that was committed
-     * at the same instant does not count, because either could have come first. Of a counter's additions, it lacks only some.
+     * The changes that a read's answer lacks, and that were committed before the read began. A
+     * change that was committed at the same instant does not count, because either could have come
+     * first. Of a counter's additions, it lacks only some.
      */
     public List<Commit> missed(Operation read) {
         return judge(read).commits().get();
     }
 
-    /** The commit of a write that a read is known to lack, for runs in which a disk went back in time and versions were reused. */
+    /**
+     * The commit of a write that a read is known to lack, for runs in which a disk went back in
+     * time and versions were reused.
+     */
     abstract Missed lostWithDisk(Operation write);
 
-    /** The commits of an operation's object, as they were when it ended; null if there were none. */
+    /**
+     * The commits of an operation's object, as they were when it ended; null if there were none.
+     */
     abstract @Nullable ObjectCommits object(Operation operation);
 
     /** The moment from which reused versions make it unknown what a read lacks. */

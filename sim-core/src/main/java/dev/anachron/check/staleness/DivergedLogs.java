@@ -29,7 +29,9 @@ import java.util.stream.Collectors;
 final class DivergedLogs extends ObjectCommits {
     /** The versions with which clients were told that their writes were done. */
     private static final Dossier.Question<Set<Version>> ACKNOWLEDGED =
-            part -> BindingWrites.of(part).stream().map(Operation::version).collect(Collectors.toCollection(LinkedHashSet::new));
+            part -> BindingWrites.of(part).stream()
+                    .map(Operation::version)
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
 
     private final NavigableSet<Long> restartsNanos = new TreeSet<>();
     private final List<Epoch> epochs = new ArrayList<>();
@@ -37,7 +39,10 @@ final class DivergedLogs extends ObjectCommits {
     /** The writes of one epoch, and those of them whose clients got the answer. */
     private record Epoch(long number, Entries all, Entries acknowledged) {}
 
-    /** Some writes of one log, by version. An answer may come before the commit, so their times need not ascend. */
+    /**
+     * Some writes of one log, by version. An answer may come before the commit, so their times need
+     * not ascend.
+     */
     private static final class Entries {
         private final List<Commit> commits;
 
@@ -60,7 +65,10 @@ final class DivergedLogs extends ObjectCommits {
             }
         }
 
-        /** Adds to {@code parts} the writes after a position that were committed in a time range. Only the two ends of that range need filtering. */
+        /**
+         * Adds to {@code parts} the writes after a position that were committed in a time range.
+         * Only the two ends of that range need filtering.
+         */
         void addBetween(long position, long fromNanos, long beforeNanos, List<Missed> parts) {
             if (commits.isEmpty()
                     || latestNanos.get(commits.size() - 1) < fromNanos
@@ -113,8 +121,9 @@ final class DivergedLogs extends ObjectCommits {
         byEpoch.forEach((number, ofEpoch) -> epochs.add(new Epoch(
                 number,
                 new Entries(ofEpoch),
-                new Entries(
-                        ofEpoch.stream().filter(commit -> acknowledged.contains(commit.entry())).toList()))));
+                new Entries(ofEpoch.stream()
+                        .filter(commit -> acknowledged.contains(commit.entry()))
+                        .toList()))));
     }
 
     /** Lists the missed changes by version. */
@@ -140,7 +149,9 @@ final class DivergedLogs extends ObjectCommits {
         }
         Missed all = Missed.together(parts);
         return new Missed(
-                () -> all.commits().get().stream().sorted(Comparator.comparing(Commit::entry)).toList(),
+                () -> all.commits().get().stream()
+                        .sorted(Comparator.comparing(Commit::entry))
+                        .toList(),
                 all.sinceNanos(),
                 all.count());
     }

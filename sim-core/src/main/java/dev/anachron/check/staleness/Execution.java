@@ -9,7 +9,8 @@ import dev.anachron.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change that the store has executed. A read may show it from its call on, and must show it after its commit.
+ * A change that the store has executed. A read may show it from its call on, and must show it after
+ * its commit.
  *
  * @param commit at {@link SimTime#NEVER} if no read must show it
  * @param call null if the history has no such request
@@ -21,7 +22,10 @@ record Execution(Commit commit, @Nullable Operation call, long executedNanos, in
         return call == null ? executedNanos : call.invokedNanos();
     }
 
-    /** Whether the read can show this change. One called in the instant of the read's answer counts only if its way took no time. */
+    /**
+     * Whether the read can show this change. One called in the instant of the read's answer counts
+     * only if its way took no time.
+     */
     boolean mayBeShownBy(Operation read) {
         if (call == null || beganNanos() != read.returnedNanos()) {
             return beganNanos() <= read.returnedNanos();

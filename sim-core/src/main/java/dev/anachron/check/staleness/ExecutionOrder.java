@@ -104,7 +104,10 @@ final class ExecutionOrder {
         return all;
     }
 
-    /** Within an epoch the log decides. Of two epochs, the entry that was committed later is the newer one. */
+    /**
+     * Within an epoch the log decides. Of two epochs, the entry that was committed later is the
+     * newer one.
+     */
     private static List<Commit> acrossEpochs(List<Commit> byVersion) {
         record Placed(Commit commit, long nanos) {}
         Map<Long, Long> latestNanos = new LinkedHashMap<>();
@@ -118,7 +121,10 @@ final class ExecutionOrder {
         return placed.stream().map(Placed::commit).toList();
     }
 
-    /** Finds the call behind a log entry. An entry does not name its call, but an acknowledged call has the entry's version. */
+    /**
+     * Finds the call behind a log entry. An entry does not name its call, but an acknowledged call
+     * has the entry's version.
+     */
     private static final class Calls {
         private final Map<List<Object>, Operation> byEntry = new LinkedHashMap<>();
         private final Map<Command, List<Operation>> answered = new LinkedHashMap<>();

@@ -75,7 +75,10 @@ final class Executions {
         return BinarySearch.first(0, all.size(), place -> firstCallNanos[place] > nanos);
     }
 
-    /** The executions that follow an earlier one and were committed before a read began; from the start if {@code earlier} is null. */
+    /**
+     * The executions that follow an earlier one and were committed before a read began; from the
+     * start if {@code earlier} is null.
+     */
     List<Execution> between(@Nullable Execution earlier, Operation read) {
         List<Execution> found = new ArrayList<>();
         int next = earlier == null

@@ -60,7 +60,10 @@ final class KeptSiblings extends NoLeader {
         return !replaces(write(removal), write(change));
     }
 
-    /** Real time decides first. Of two overlapping writes, one replaces the other if it knew it, or is its client's next. */
+    /**
+     * Real time decides first. Of two overlapping writes, one replaces the other if it knew it, or
+     * is its client's next.
+     */
     private static boolean replaces(WriteOrder.Write newer, WriteOrder.Write older) {
         boolean knew = covers(newer, older)
                 || (owner(newer).equals(owner(older)) && older.beganNanos() <= newer.beganNanos());
@@ -78,7 +81,10 @@ final class KeptSiblings extends NoLeader {
         return write.what().client().owner();
     }
 
-    /** Whether {@code newer} covers a later write of the older one's client, which may have replaced the older one without naming it. */
+    /**
+     * Whether {@code newer} covers a later write of the older one's client, which may have replaced
+     * the older one without naming it.
+     */
     private boolean replacesSuccessor(WriteOrder.Write newer, WriteOrder.Write older) {
         WriteOrder.Write next = nextOfClient.get(older.version());
         while (next != null && next.beganNanos() <= older.committedNanos()) {
@@ -133,7 +139,10 @@ final class KeptSiblings extends NoLeader {
         return BinarySearch.first(from, to, place -> firstCallNanos[place] > nanos);
     }
 
-    /** Whether a shown sibling or a hidden deletion replaces the write. A deletion is invisible beside siblings that it does not replace. */
+    /**
+     * Whether a shown sibling or a hidden deletion replaces the write. A deletion is invisible
+     * beside siblings that it does not replace.
+     */
     private boolean isReplaced(
             WriteOrder.Write write, List<WriteOrder.Write> shown, Operation read) {
         if (shown.stream()

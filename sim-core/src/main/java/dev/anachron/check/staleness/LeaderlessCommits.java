@@ -17,14 +17,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The commits of a store without a leader. A write counts from when as many replicas had it as its coordinator wanted. */
+/**
+ * The commits of a store without a leader. A write counts from when as many replicas had it as its
+ * coordinator wanted.
+ */
 final class LeaderlessCommits extends CommitTimes {
     private final Map<String, ObjectCommits> byKey = new LinkedHashMap<>();
 
     /** The commits by version and command; filled only if a version was used twice. */
     private final Map<List<Object>, List<Commit>> commitsByCommand = new LinkedHashMap<>();
 
-    /** The first moment at which a version named two writes. From then on, some writes are unknown. */
+    /**
+     * The first moment at which a version named two writes. From then on, some writes are unknown.
+     */
     private final long firstReuseNanos;
 
     LeaderlessCommits(Dossier part) {

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the commits that a read missed, by replaying one log: it misses those after the last entry that left the value it returned. */
+/**
+ * Finds the commits that a read missed, by replaying one log: it misses those after the last entry
+ * that left the value it returned.
+ */
 final class LogValues {
     private final ObjectKind kind;
 

@@ -38,12 +38,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoggedCommits extends CommitTimes {
     /**
-     * The writes as they were from a moment on. Another era begins when a node whose disk went back in time
-     * gives the versions that it has lost to other writes.
+     * The writes as they were from a moment on. Another era begins when a node whose disk went back
+     * in time gives the versions that it has lost to other writes.
      */
     private record Era(long fromNanos, Map<String, ObjectCommits> byKey) {}
 
-    /** A loss of log entries: at {@code atNanos}, all entries from {@code entry} on were gone, and their versions were used again. */
+    /**
+     * A loss of log entries: at {@code atNanos}, all entries from {@code entry} on were gone, and
+     * their versions were used again.
+     */
     private record Cut(Version entry, long atNanos) {
         boolean removes(Operation write) {
             return write.returnedNanos() < atNanos && !write.version().precedes(entry);
@@ -52,7 +55,10 @@ final class LoggedCommits extends CommitTimes {
 
     private final List<Era> eras = new ArrayList<>();
 
-    /** By object, the changes that a node applied in an entry where another node had applied something else. */
+    /**
+     * By object, the changes that a node applied in an entry where another node had applied
+     * something else.
+     */
     private final Map<String, Map<List<Object>, Commit>> rivals = new LinkedHashMap<>();
 
     LoggedCommits(Dossier part) {
@@ -90,7 +96,10 @@ final class LoggedCommits extends CommitTimes {
         eras.add(new Era(fromNanos, commitsByObject(part, first, cuts)));
     }
 
-    /** The facts that a node applied an entry. Repeats, which the trace omits, are restored after a cut, when a version may mean another write. */
+    /**
+     * The facts that a node applied an entry. Repeats, which the trace omits, are restored after a
+     * cut, when a version may mean another write.
+     */
     private static Iterable<Noted> applications(Dossier part, List<Cut> cutsSoFar) {
         Iterable<Noted> kept = part.trace().events().noted(Fact.Apply.class);
         if (part.timeline().stops().isEmpty()) {
@@ -142,7 +151,10 @@ final class LoggedCommits extends CommitTimes {
         return ((Fact.Apply) apply.fact()).entry();
     }
 
-    /** Whether two requests were applied as the same entry. An equal command is another request if it was made in between. */
+    /**
+     * Whether two requests were applied as the same entry. An equal command is another request if
+     * it was made in between.
+     */
     private static boolean isAnother(Noted earlier, Noted later, List<Operation> answered) {
         Command command = ((Fact.Apply) later.fact()).command();
         return !Objects.equals(((Fact.Apply) earlier.fact()).command(), command)
@@ -216,7 +228,10 @@ final class LoggedCommits extends CommitTimes {
         return later != null && later.getValue() <= entry.position();
     }
 
-    /** The effective changes by version. An acknowledged entry counts even if it was lost before any node applied it. */
+    /**
+     * The effective changes by version. An acknowledged entry counts even if it was lost before any
+     * node applied it.
+     */
     private static ByVersion<Commit> changes(
             Dossier part, ByVersion<Noted> applied, List<Cut> cuts) {
         ByVersion<Commit> changes = new ByVersion<>();
@@ -284,7 +299,10 @@ final class LoggedCommits extends CommitTimes {
         return kind.accumulates() ? SimTime.NEVER : reusedNanos(read.version());
     }
 
-    /** Dates an application by its commit. A standby may replay an entry early; that counts only once its primary no longer leads. */
+    /**
+     * Dates an application by its commit. A standby may replay an entry early; that counts only
+     * once its primary no longer leads.
+     */
     private static Noted datedByCommit(Noted apply, Dossier part) {
         RoleSpan role = part.timeline().role(apply.node(), apply.atNanos());
         if (role == null || role.leads() || role.epoch() != entryOf(apply).epoch()) {

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 /**
  * What a read lacks of the changes that were committed before it began.
  *
- * @param commits lists those changes only on demand, since a replica that is cut off misses more with every read. Of a
- *     counter, they are the latest ones that could explain its sum.
+ * @param commits lists those changes only on demand, since a replica that is cut off misses more
+ *     with every read. Of a counter, they are the latest ones that could explain its sum.
  * @param sinceNanos the first of their commits
  * @param count how many of them it lacks at least
  */
@@ -44,6 +44,10 @@ record Missed(Supplier<List<Commit>> commits, long sinceNanos, int count) {
             count += part.count;
         }
         return new Missed(
-                () -> parts.stream().flatMap(part -> part.commits.get().stream()).toList(), sinceNanos, count);
+                () -> parts.stream()
+                        .flatMap(part -> part.commits.get().stream())
+                        .toList(),
+                sinceNanos,
+                count);
     }
 }

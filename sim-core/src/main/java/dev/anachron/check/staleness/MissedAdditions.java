@@ -55,7 +55,9 @@ final class MissedAdditions {
             return firstIndex(additions, execution -> moment.applyAsLong(execution) >= nanos);
         }
 
-        /** The additions that a read may show although they belong to the instant in which it ended. */
+        /**
+         * The additions that a read may show although they belong to the instant in which it ended.
+         */
         Stream<Execution> lastInstant(Operation read) {
             return additions
                     .subList(
@@ -75,11 +77,16 @@ final class MissedAdditions {
 
         Direction(int sign, List<Execution> all) {
             this.sign = sign;
-            List<Execution> withSign = all.stream().filter(execution -> sign * delta(execution) > 0).toList();
+            List<Execution> withSign = all.stream()
+                    .filter(execution -> sign * delta(execution) > 0)
+                    .toList();
             committed = new Sums(
                     withSign.stream().filter(Execution::isCommitted), Execution::committedNanos);
             begun = new Sums(withSign.stream(), Execution::beganNanos);
-            largest = withSign.stream().mapToLong(execution -> sign * delta(execution)).max().orElse(1);
+            largest = withSign.stream()
+                    .mapToLong(execution -> sign * delta(execution))
+                    .max()
+                    .orElse(1);
         }
 
         /** The sum of the additions that a read may show. */
@@ -109,7 +116,8 @@ final class MissedAdditions {
     }
 
     MissedAdditions(List<Execution> changes) {
-        List<Execution> all = changes.stream().filter(execution -> delta(execution) != 0).toList();
+        List<Execution> all =
+                changes.stream().filter(execution -> delta(execution) != 0).toList();
         increments = new Direction(1, all);
         decrements = new Direction(-1, all);
         committed =
@@ -134,7 +142,10 @@ final class MissedAdditions {
         return missed.count() > 0 ? missed : withinBounds(read);
     }
 
-    /** Examines a sum between the least and the greatest possible one. If 5 is committed and 10 is under way, a sum of 10 lacks the 5. */
+    /**
+     * Examines a sum between the least and the greatest possible one. If 5 is committed and 10 is
+     * under way, a sum of 10 lacks the 5.
+     */
     private Missed withinBounds(Operation read) {
         int due = committed.countBefore(read.invokedNanos());
         long undecided = increments.begunCount(read) + decrements.begunCount(read) - due;

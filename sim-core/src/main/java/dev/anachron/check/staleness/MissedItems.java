@@ -27,13 +27,19 @@ final class MissedItems {
     private final Merge merge;
     private final ItemChanges shown = new ItemChanges(this::count);
 
-    /** The items to check for the next read. All others were right in the last read, and have not changed since. */
+    /**
+     * The items to check for the next read. All others were right in the last read, and have not
+     * changed since.
+     */
     private final List<Item> toCheck = new ArrayList<>();
 
     private int nextCommit;
     private long lastReadNanos;
 
-    /** Tells whether the store has merged a change with a removal that overlapped it, and kept the change. */
+    /**
+     * Tells whether the store has merged a change with a removal that overlapped it, and kept the
+     * change.
+     */
     interface Merge {
         boolean outlasts(Commit change, Commit removal, Operation read);
     }
@@ -96,7 +102,10 @@ final class MissedItems {
         }
     }
 
-    /** The changes that a read missed. This is quickest if the reads come in the order of their calls. */
+    /**
+     * The changes that a read missed. This is quickest if the reads come in the order of their
+     * calls.
+     */
     Missed by(Operation read) {
         markCommitted(read);
         shown.moveTo(read);
@@ -160,7 +169,10 @@ final class MissedItems {
         return Value.siblings(read.value()).stream().anyMatch(Value.Text.class::isInstance);
     }
 
-    /** The deletions that a read of a text missed, judged by its first word, since later words may occur by chance. */
+    /**
+     * The deletions that a read of a text missed, judged by its first word, since later words may
+     * occur by chance.
+     */
     private List<Execution> missedDeletionsOfText(Operation read) {
         List<Execution> missed = new ArrayList<>();
         for (Value sibling :

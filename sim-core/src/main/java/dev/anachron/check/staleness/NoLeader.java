@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Finds the commits of one object that a read missed, in a store without a leader. {@link WriteOrder} says which write is newer. */
+/**
+ * Finds the commits of one object that a read missed, in a store without a leader.
+ * {@link WriteOrder} says which write is newer.
+ */
 sealed class NoLeader extends ObjectCommits permits KeptSiblings {
     private static final int MAX_SCANNED = 8;
 
@@ -65,14 +68,20 @@ sealed class NoLeader extends ObjectCommits permits KeptSiblings {
                 Effect.ifDone(write.command()), Effect.found(write.what().value()));
     }
 
-    /** A change outlasts a removal that overlapped it if the read's version includes the removal, so the store has merged both. */
+    /**
+     * A change outlasts a removal that overlapped it if the read's version includes the removal, so
+     * the store has merged both.
+     */
     @Override
     boolean outlasts(Commit change, Commit removal, Operation read) {
         return write(change).committedNanos() >= write(removal).beganNanos()
                 && removal.entry().compareTo(read.version()) <= 0;
     }
 
-    /** The version behind a read's value. With siblings, the read's own version may be that of a hidden deletion or of a wrong clock. */
+    /**
+     * The version behind a read's value. With siblings, the read's own version may be that of a
+     * hidden deletion or of a wrong clock.
+     */
     @Override
     Version source(Operation read) {
         WriteOrder.Write carried = order.find(read.version());
@@ -138,7 +147,9 @@ sealed class NoLeader extends ObjectCommits permits KeptSiblings {
         return Value.NIL.equals(Effect.of(commit.command()));
     }
 
-    /** The first place from which all commits are newer than a write, and no deletion overlaps it. */
+    /**
+     * The first place from which all commits are newer than a write, and no deletion overlaps it.
+     */
     private int firstOfNewer(Version version, long committedNanos) {
         if (oldest.isEmpty()) {
             Version least = null;

@@ -55,7 +55,10 @@ abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
                 read.value() instanceof Value.Siblings ? byVersion(read) : additions.by(read);
     }
 
-    /** The commits newer than the read's version. If one of them left the same value, the read counts as having returned that one. */
+    /**
+     * The commits newer than the read's version. If one of them left the same value, the read
+     * counts as having returned that one.
+     */
     Missed byVersion(Operation read) {
         Version source = source(read);
         Missed all = after(source, read);
@@ -76,7 +79,10 @@ abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
         return read.version();
     }
 
-    /** A version, not older than this missed commit, that has the value of the read; empty if none is known. */
+    /**
+     * A version, not older than this missed commit, that has the value of the read; empty if none
+     * is known.
+     */
     Optional<Version> standIn(Commit missed, Operation read) {
         return Optional.of(missed.entry())
                 .filter(_ -> Effect.found(read.value()).equals(left(missed)));
@@ -88,7 +94,9 @@ abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
                 || (sameValue.size() == 1 && !sameValue.getFirst().entry().equals(source));
     }
 
-    /** Whether the store has merged a change with a removal that overlapped it, and kept the change. */
+    /**
+     * Whether the store has merged a change with a removal that overlapped it, and kept the change.
+     */
     boolean outlasts(Commit change, Commit removal, Operation read) {
         return false;
     }

@@ -10,13 +10,18 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Finds the commits of one object that a read missed, in a log whose entries were committed in their order. */
+/**
+ * Finds the commits of one object that a read missed, in a log whose entries were committed in
+ * their order.
+ */
 final class OneLog extends ObjectCommits {
     OneLog(ObjectKind kind, List<Commit> commits, Supplier<List<Execution>> executions) {
         super(kind, commits, executions);
     }
 
-    /** Whether entries were committed in their order, and no epoch is followed by an earlier one. */
+    /**
+     * Whether entries were committed in their order, and no epoch is followed by an earlier one.
+     */
     static boolean isInOrder(List<Commit> commits) {
         for (int i = 1; i < commits.size(); i++) {
             Commit before = commits.get(i - 1);

@@ -16,7 +16,9 @@ public record ReadStaleness(Operation read, long staleNanos, int missedWrites) {
         return missedWrites > 0;
     }
 
-    /** The staleness if the read also lacks these commits. They may be among those already counted. */
+    /**
+     * The staleness if the read also lacks these commits. They may be among those already counted.
+     */
     ReadStaleness including(Missed missed) {
         return missed.count() == 0
                 ? this

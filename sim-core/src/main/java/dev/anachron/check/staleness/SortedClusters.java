@@ -55,7 +55,9 @@ final class SortedClusters {
                     : Math.max(writeNanos, readNanos - earlierNanos);
         }
 
-        /** The time by which reads must count as earlier so that none is called after {@code nanos}. */
+        /**
+         * The time by which reads must count as earlier so that none is called after {@code nanos}.
+         */
         long earlierBy(long nanos) {
             return writeNanos > nanos ? SimTime.NEVER : Math.max(0, readNanos - nanos);
         }
@@ -73,7 +75,10 @@ final class SortedClusters {
         byValue.put(Value.NIL, initial);
     }
 
-    /** The clusters of a register; null if a value was written twice, or if there are other commands than reads and writes. */
+    /**
+     * The clusters of a register; null if a value was written twice, or if there are other commands
+     * than reads and writes.
+     */
     static @Nullable SortedClusters of(List<Operation> operations) {
         SortedClusters clusters = new SortedClusters();
         for (Operation operation : operations) {

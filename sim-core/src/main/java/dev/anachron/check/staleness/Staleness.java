@@ -48,7 +48,10 @@ public final class Staleness {
                 : " in the whole run";
     }
 
-    /** The measured reads of the client, group or region with this name; of all clients if it is empty. */
+    /**
+     * The measured reads of the client, group or region with this name; of all clients if it is
+     * empty.
+     */
     public static List<ReadStaleness> measured(Dossier run, String name) {
         Measuring measuring = run.load().measuring();
         if (name.isEmpty() && !measuring.hasWindow() && !run.isExcerpt()) {

@@ -18,7 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Measures the staleness of reads within transactions. A read misses the writes with greater versions that were committed before its transaction began. */
+/**
+ * Measures the staleness of reads within transactions. A read misses the writes with greater
+ * versions that were committed before its transaction began.
+ */
 final class TransactionVersions {
     private record Assignment(String key, Value value) {}
 

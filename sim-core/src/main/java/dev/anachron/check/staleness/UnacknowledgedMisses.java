@@ -11,13 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The stale reads that missed only writes which were committed, but not yet acknowledged, when they began. */
+/**
+ * The stale reads that missed only writes which were committed, but not yet acknowledged, when they
+ * began.
+ */
 public final class UnacknowledgedMisses {
     private record Write(String key, Version version) {}
 
     private UnacknowledgedMisses() {}
 
-    /** Counts such reads among the measured ones. A read that the history alone shows to be stale is not one of them. */
+    /**
+     * Counts such reads among the measured ones. A read that the history alone shows to be stale is
+     * not one of them.
+     */
     public static long count(Dossier run) {
         Set<Integer> stale = new LinkedHashSet<>();
         Staleness.measured(run, "").stream()

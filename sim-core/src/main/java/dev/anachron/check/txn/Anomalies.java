@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
-/** Collects the anomalies of a history, but keeps only the first of each kind, since one is enough to break an isolation level. */
+/**
+ * Collects the anomalies of a history, but keeps only the first of each kind, since one is enough
+ * to break an isolation level.
+ */
 final class Anomalies {
     private final Map<Phenomenon, Anomaly> found = new EnumMap<>(Phenomenon.class);
     private final Set<Phenomenon> doubtful = EnumSet.noneOf(Phenomenon.class);
@@ -27,7 +30,10 @@ final class Anomalies {
         }
     }
 
-    /** Adds an example that a value from before the history explains better. It counts only if there is no other. */
+    /**
+     * Adds an example that a value from before the history explains better. It counts only if there
+     * is no other.
+     */
     void addDoubtful(
             Phenomenon kind, Function<IntFunction<String>, String> text, Integer... transactions) {
         if (!has(kind)) {

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains an anomaly in words: what each transaction read, and why no order is possible. */
 final class AnomalyText {
-    /** Transactions with at most this many operations are shown whole. Of longer ones, only the operations that matter are shown. */
+    /**
+     * Transactions with at most this many operations are shown whole. Of longer ones, only the
+     * operations that matter are shown.
+     */
     private static final int MAX_WHOLE_LENGTH = 6;
 
     /** The reason names this many steps of a longer cycle; the evidence has all. */
@@ -61,7 +64,10 @@ final class AnomalyText {
         return place -> "T" + numbers.applyAsInt(transactions.get(place - 1));
     }
 
-    /** The verdict on transactions that no order of their writes fits, if there is no simpler reason. */
+    /**
+     * The verdict on transactions that no order of their writes fits, if there is no simpler
+     * reason.
+     */
     Verdict of(int[] transactions) {
         Map<Integer, Set<Integer>> proof =
                 wholeProof(IntStream.of(transactions).boxed().toList());
@@ -111,7 +117,10 @@ final class AnomalyText {
                 evidence(names, List.of(cycle), more));
     }
 
-    /** A sentence after a space if a transaction saw the write of one that had not begun; otherwise empty. */
+    /**
+     * A sentence after a space if a transaction saw the write of one that had not begun; otherwise
+     * empty.
+     */
     private String laterWriter(DependencyCycle cycle) {
         for (Step step : shownSteps(cycle)) {
             if (step.why() == Edge.WR && txns.beganAfter(step.from(), step.to())) {
@@ -135,7 +144,9 @@ final class AnomalyText {
                 .filter(i -> txns.key(i) == key && txns.kind(i) == Kind.APPEND);
     }
 
-    /** The verdict on a transaction that mixes the writes of two others, shown by one read of each. */
+    /**
+     * The verdict on a transaction that mixes the writes of two others, shown by one read of each.
+     */
     Verdict ofMixture(int writer, int otherWriter, int reader, int readOfOne, int readOfOther) {
         Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
         for (int transaction : List.of(writer, otherWriter, reader)) {
@@ -156,7 +167,10 @@ final class AnomalyText {
                 evidence(proof));
     }
 
-    /** The verdict on two writes of one key that fit in neither order, after the deductions that lead there. */
+    /**
+     * The verdict on two writes of one key that fit in neither order, after the deductions that
+     * lead there.
+     */
     Verdict of(VersionOrderProblem problem, Proof proof, List<Integer> more) {
         Map<Integer, String> names = new LinkedHashMap<>();
         List<DependencyCycle> cycles = new ArrayList<>();
@@ -213,7 +227,10 @@ final class AnomalyText {
         names.putIfAbsent(transaction, "T" + numbers.applyAsInt(transaction));
     }
 
-    /** The transaction that read the longest list of a key, if that list shows the step's two appends in order, or only the first. */
+    /**
+     * The transaction that read the longest list of a key, if that list shows the step's two
+     * appends in order, or only the first.
+     */
     private OptionalInt witness(Step step) {
         int longest = step.why() == Edge.WW ? longest(step.key()) : ValueWriters.NONE;
         return longest != ValueWriters.NONE
@@ -263,7 +280,10 @@ final class AnomalyText {
         return proof.computeIfAbsent(transaction, _ -> new TreeSet<>());
     }
 
-    /** The evidence of a proof, which maps transactions to the keys that matter. One of unknown outcome also needs a read that saw it. */
+    /**
+     * The evidence of a proof, which maps transactions to the keys that matter. One of unknown
+     * outcome also needs a read that saw it.
+     */
     private List<Evidence> evidence(Map<Integer, Set<Integer>> proof) {
         for (int transaction : List.copyOf(proof.keySet())) {
             if (txns.outcome(transaction) == Outcome.INFO && writers.committed(transaction)) {
@@ -370,7 +390,10 @@ final class AnomalyText {
                         + write(second) + " (which committed and so must be later)";
     }
 
-    /** The place of an item in the longest list that was read; the length of that list if it lacks it. */
+    /**
+     * The place of an item in the longest list that was read; the length of that list if it lacks
+     * it.
+     */
     private int place(int append) {
         int read = longest(txns.key(append));
         return IntStream.range(0, txns.length(read))

@@ -141,7 +141,10 @@ final class Arranging {
         }
     }
 
-    /** Orders all undecided pairs: by their places in the problem, or else as their writers could have run. */
+    /**
+     * Orders all undecided pairs: by their places in the problem, or else as their writers could
+     * have run.
+     */
     private void complete(List<BitSet> later, boolean byPlace) {
         for (List<Integer> key : problem.keys()) {
             List<Integer> sorted = new ArrayList<>(key);

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 public final class Attempt {
     private final Operation operation;
     private final boolean earlier;
-    /** The writes that the attempt's client was told; without an answer, those that its statements ask for. */
+    /**
+     * The writes that the attempt's client was told; without an answer, those that its statements
+     * ask for.
+     */
     final List<Write> writes = new ArrayList<>();
 
     final List<MicroOperation> micros = new ArrayList<>();
@@ -113,7 +116,10 @@ public final class Attempt {
         return best;
     }
 
-    /** Orders writes by how well they explain a read: equal value, then equal version, then fewest guards, then the latest. */
+    /**
+     * Orders writes by how well they explain a read: equal value, then equal version, then fewest
+     * guards, then the latest.
+     */
     private static Comparator<Write> likelier(Value value, long version) {
         return Comparator.comparing((Write write) -> !write.value.equals(value))
                 .thenComparing(write -> version == 0 || write.version != version)
@@ -122,8 +128,8 @@ public final class Attempt {
     }
 
     /**
-     * Lists the writes of an attempt without an answer, after all reads are explained. If one of them took
-     * effect, so did all that no {@code only if} separates from it.
+     * Lists the writes of an attempt without an answer, after all reads are explained. If one of
+     * them took effect, so did all that no {@code only if} separates from it.
      */
     void listWrites() {
         int guards = writes.stream()
@@ -142,7 +148,10 @@ public final class Attempt {
         writes.forEach(write -> micros.add(MicroOperation.of(write)));
     }
 
-    /** A value that was read may be that of any write that computed one for its object, also of a later one. */
+    /**
+     * A value that was read may be that of any write that computed one for its object, also of a
+     * later one.
+     */
     private static boolean mayBeTheSeenOne(Write write, List<Write> seen) {
         return write.computed
                 && seen.stream()

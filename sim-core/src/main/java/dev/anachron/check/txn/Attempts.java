@@ -93,7 +93,10 @@ final class Attempts {
         return ordered;
     }
 
-    /** The objects of which a client read a value that several transactions without an answer may have written. */
+    /**
+     * The objects of which a client read a value that several transactions without an answer may
+     * have written.
+     */
     SortedSet<String> guessed() {
         return guessedKeys;
     }
@@ -115,7 +118,10 @@ final class Attempts {
         }
     }
 
-    /** Whether a read names no writer, and so shows an initial value. Reads by a condition and of lists never do. */
+    /**
+     * Whether a read names no writer, and so shows an initial value. Reads by a condition and of
+     * lists never do.
+     */
     private static boolean claimsInitial(Action action) {
         return action.kind() == Action.Kind.READ
                 && action.writer().isEmpty()
@@ -136,7 +142,10 @@ final class Attempts {
         }
     }
 
-    /** Adds the reads that the writes of unanswered transactions imply. Without them, such a transaction could explain any value. */
+    /**
+     * Adds the reads that the writes of unanswered transactions imply. Without them, such a
+     * transaction could explain any value.
+     */
     private void implyReads() {
         for (Attempt attempt : all) {
             if (attempt.outcome() == Outcome.INFO && attempt.tookEffect()) {
@@ -160,7 +169,9 @@ final class Attempts {
                 .filter(candidate -> candidate.attempt.operation().ok() || candidate.write.seen)
                 .map(Candidate::write)
                 .toList();
-        List<Write> previous = writes.stream().filter(write -> write.version == computed.version - 1).toList();
+        List<Write> previous = writes.stream()
+                .filter(write -> write.version == computed.version - 1)
+                .toList();
         Value initialValue = initialValues.get(key);
         boolean initially = value.equals(initialValue)
                 || (Value.NIL.equals(initialValue) && value.equals(Value.of(0)));
@@ -202,7 +213,10 @@ final class Attempts {
         return List.of(write == null ? findByValue(written, read.version(), List.of()) : write);
     }
 
-    /** The appends behind the items of a list. The writer that the read names appended the last item, and perhaps some directly before it. */
+    /**
+     * The appends behind the items of a list. The writer that the read names appended the last
+     * item, and perhaps some directly before it.
+     */
     private List<Write> sourcesOfItems(Action read, List<Value> items) {
         Write[] writes = new Write[items.size()];
         Set<Write> taken = new LinkedHashSet<>();

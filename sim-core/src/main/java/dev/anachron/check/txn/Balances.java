@@ -30,7 +30,9 @@ public final class Balances {
 
     private final Transactions txns;
     private final int[] accountsRead;
-    /** The total of each transaction's reads. Great balances may need more than 64 bits together. */
+    /**
+     * The total of each transaction's reads. Great balances may need more than 64 bits together.
+     */
     private final BigInteger[] sums;
     /** The transactions whose totals are compared, in order. */
     private final int[] compared;
@@ -143,7 +145,10 @@ public final class Balances {
                 : Verdict.valid("No balance was below zero.");
     }
 
-    /** The total that more than half of the complete reads show; without such a majority, that of the first read. */
+    /**
+     * The total that more than half of the complete reads show; without such a majority, that of
+     * the first read.
+     */
     private BigInteger usualTotal(BigInteger first) {
         BigInteger usual = first;
         int lead = 0;

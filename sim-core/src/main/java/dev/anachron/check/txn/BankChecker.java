@@ -131,7 +131,9 @@ public final class BankChecker extends AbstractChecker {
         return run.answer(READS);
     }
 
-    /** The reads of all accounts. One that leaves out an account of a transfer may show any total. */
+    /**
+     * The reads of all accounts. One that leaves out an account of a transfer may show any total.
+     */
     private static List<Operation> audits(Dossier run) {
         SortedSet<String> accounts = new TreeSet<>();
         for (Operation operation : run.history().operations()) {
@@ -157,7 +159,9 @@ public final class BankChecker extends AbstractChecker {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The balance with which all accounts began; null if it is not known, or not the same for all. */
+    /**
+     * The balance with which all accounts began; null if it is not known, or not the same for all.
+     */
     private static @Nullable Value initialBalance(Dossier run) {
         FinalState state = run.trace().aftermath().finalState();
         List<Value> first = Stream.concat(

@@ -19,13 +19,19 @@ final class CommitOrder {
     private final VersionChain versions;
     private final ReadSources reads;
     private final Isolation level;
-    /** The required edges, by index: {@code from} must commit before {@code to}, since {@code reader} saw both and read {@code key} from {@code to}. */
+    /**
+     * The required edges, by index: {@code from} must commit before {@code to}, since
+     * {@code reader} saw both and read {@code key} from {@code to}.
+     */
     private final IntList from = new IntList();
 
     private final IntList to = new IntList();
     private final IntList key = new IntList();
     private final IntList reader = new IntList();
-    /** A transaction and a reader that had seen it, and still read the initial value of a key that it wrote. */
+    /**
+     * A transaction and a reader that had seen it, and still read the initial value of a key that
+     * it wrote.
+     */
     private int @Nullable [] missedInitial;
 
     private final Graph graph;
@@ -63,7 +69,10 @@ final class CommitOrder {
         };
     }
 
-    /** Records that a transaction which the reader had seen must precede the one whose write it read. */
+    /**
+     * Records that a transaction which the reader had seen must precede the one whose write it
+     * read.
+     */
     private void requireBefore(int seen, int readerOfSeen, int read) {
         int saw = reads.saw(read);
         if (saw == ReadSources.INITIAL) {

@@ -13,7 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The history of transactions as the store knows it: each ends at its commit, whether its answer came late or never. */
+/**
+ * The history of transactions as the store knows it: each ends at its commit, whether its answer
+ * came late or never.
+ */
 public final class CommittedHistory {
     private static final Dossier.Question<History> QUESTION = CommittedHistory::find;
 
@@ -43,7 +46,10 @@ public final class CommittedHistory {
         return run.history().with(all);
     }
 
-    /** A transaction that was executed twice has no single moment of commit, so it stays as its client saw it. */
+    /**
+     * A transaction that was executed twice has no single moment of commit, so it stays as its
+     * client saw it.
+     */
     private static Operation ended(Operation transaction, List<Commit> commits) {
         if (commits.isEmpty()) {
             return transaction;

@@ -13,7 +13,10 @@ final class Components {
     private final Graph graph;
     private final CycleAutomaton automaton;
     private final int states;
-    /** By place: first the earliest open place that it reaches, then its component; 0 for one that was not visited. */
+    /**
+     * By place: first the earliest open place that it reaches, then its component; 0 for one that
+     * was not visited.
+     */
     private final int[] component;
 
     private final int[] sizes;
@@ -136,7 +139,10 @@ final class Components {
         }
     }
 
-    /** Where an edge leads; {@link CycleAutomaton#NO} if the automaton does not allow it, or if it leaves the component. */
+    /**
+     * Where an edge leads; {@link CycleAutomaton#NO} if the automaton does not allow it, or if it
+     * leaves the component.
+     */
     int target(int place, int edge, @Nullable Components within) {
         int from = place / states;
         int state = automaton.next(place % states, graph.label(from, edge));

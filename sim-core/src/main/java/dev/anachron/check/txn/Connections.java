@@ -22,7 +22,10 @@ final class Connections {
         this.order = txns.clientOrder();
     }
 
-    /** Adds the edges between committed transactions of different connections that follow each other directly. */
+    /**
+     * Adds the edges between committed transactions of different connections that follow each other
+     * directly.
+     */
     void neighbours(ValueWriters writers, Graph.Sink sink) {
         for (int client = 0; client < order.clients(); client++) {
             if (!order.isOpen(client)) {
@@ -39,7 +42,10 @@ final class Connections {
         }
     }
 
-    /** Tells, for each operation, the last writers of its key on the other connections of its client. */
+    /**
+     * Tells, for each operation, the last writers of its key on the other connections of its
+     * client.
+     */
     void lastWriters(ReadSources.Sink sink) {
         for (int client = 0; client < order.clients(); client++) {
             Map<Integer, Latest> byKey = new LinkedHashMap<>();

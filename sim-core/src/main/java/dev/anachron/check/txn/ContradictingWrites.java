@@ -47,7 +47,10 @@ record ContradictingWrites(
         return proof == null ? story.of(few) : story.of(problem, proof, needed(few));
     }
 
-    /** The given transactions, without those that only supply a value to another of them and read from none of them. */
+    /**
+     * The given transactions, without those that only supply a value to another of them and read
+     * from none of them.
+     */
     private List<Integer> needed(int[] some) {
         BitSet all = new BitSet();
         BitSet sources = new BitSet();
@@ -67,8 +70,9 @@ record ContradictingWrites(
     }
 
     /**
-     * The story of a transaction that read from two others, each of which also wrote what was read from the other one.
-     * Then their order does not matter. Null if these are not three such transactions.
+     * The story of a transaction that read from two others, each of which also wrote what was read
+     * from the other one. Then their order does not matter. Null if these are not three such
+     * transactions.
      */
     private @Nullable Verdict mixture(int[] some) {
         for (int i = 0; i < some.length && some.length == 3; i++) {
@@ -98,7 +102,10 @@ record ContradictingWrites(
         return on.operationsOf(transaction).anyMatch(i -> on.key(i) == key && on.writes(i));
     }
 
-    /** The cycle that the level forbids among edges of the form {from, to, label}; null if there is none. */
+    /**
+     * The cycle that the level forbids among edges of the form {from, to, label}; null if there is
+     * none.
+     */
     private @Nullable DependencyCycle forbidden(VersionOrderProblem problem, List<int[]> some) {
         List<int[]> edges = some.stream()
                 .filter(edge -> edge[0] != edge[1] && Edge.of(edge[2]) != Edge.TIME)

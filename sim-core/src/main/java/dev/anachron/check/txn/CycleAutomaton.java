@@ -20,7 +20,10 @@ final class CycleAutomaton {
     /** Allows every edge, to find the components with cycles. */
     static final CycleAutomaton ALL = new CycleAutomaton(1, new int[Edge.values().length]);
 
-    /** Accepts the cycles that a level forbids, except those with one missed write, which {@link MissedWrites} finds. */
+    /**
+     * Accepts the cycles that a level forbids, except those with one missed write, which
+     * {@link MissedWrites} finds.
+     */
     static CycleAutomaton of(Isolation.Forbids forbids, Isolation.Time time) {
         // One row per state, with the next state for an edge WW, WR, RW and CONDITION.
         int[][] data = switch (forbids) {
@@ -40,7 +43,10 @@ final class CycleAutomaton {
         return of(new int[][] {{0, 0, 1, 1}, {1, 1, NO, NO}}, Edge.WR, time);
     }
 
-    /** Builds the table. Edges of a session or of time act like the data edge {@code same}, if the level considers them. */
+    /**
+     * Builds the table. Edges of a session or of time act like the data edge {@code same}, if the
+     * level considers them.
+     */
     private static CycleAutomaton of(int[][] data, Edge same, Isolation.Time time) {
         int kinds = Edge.values().length;
         int[] next = new int[data.length * kinds];

@@ -24,7 +24,10 @@ final class Cycles {
         this.paths = new BreadthFirstSearch(graph, automaton.states());
     }
 
-    /** A shortest cycle of a graph whose components have one. In a very large component it may be longer. */
+    /**
+     * A shortest cycle of a graph whose components have one. In a very large component it may be
+     * longer.
+     */
     static DependencyCycle shortest(Graph graph, Components within) {
         return new Cycles(graph, within).search();
     }

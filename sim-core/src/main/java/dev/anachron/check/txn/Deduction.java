@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out, step by step, why no order of some writes is possible. If two writes in one order close a
- * forbidden cycle, they came in the other order. In the end some writes fit in neither.
+ * Finds out, step by step, why no order of some writes is possible. If two writes in one order
+ * close a forbidden cycle, they came in the other order. In the end some writes fit in neither.
  */
 final class Deduction {
     /** A longer proof is too hard to follow. */
@@ -20,7 +20,10 @@ final class Deduction {
     /** One version came before another, or else there would be a cycle. */
     record Order(int earlier, int later, DependencyCycle otherwise) {}
 
-    /** Two writes that fit in neither order, with a cycle for each, and the orders that follow before. */
+    /**
+     * Two writes that fit in neither order, with a cycle for each, and the orders that follow
+     * before.
+     */
     record Proof(
             List<Order> steps,
             int left,
@@ -50,7 +53,9 @@ final class Deduction {
         return cycleOf(certainOrder(List.of()));
     }
 
-    /** The shortest proof that this search finds; null if there is none that a reader could follow. */
+    /**
+     * The shortest proof that this search finds; null if there is none that a reader could follow.
+     */
     @Nullable
     Proof proof() {
         if (problem.size() > MAX_TRANSACTIONS) {
@@ -60,7 +65,10 @@ final class Deduction {
         return direct == null ? search(true) : direct;
     }
 
-    /** Examines each pair of writes. If {@code learning}, orders that follow are used for the next pairs. */
+    /**
+     * Examines each pair of writes. If {@code learning}, orders that follow are used for the next
+     * pairs.
+     */
     private @Nullable Proof search(boolean learning) {
         List<Order> known = new ArrayList<>();
         int before;
@@ -113,7 +121,10 @@ final class Deduction {
                 : new Proof(steps, left, right, before, after);
     }
 
-    /** Which of the {@code first} known orders are needed for the cycle that putting {@code left} before {@code right} closes. */
+    /**
+     * Which of the {@code first} known orders are needed for the cycle that putting {@code left}
+     * before {@code right} closes.
+     */
     private BitSet needed(List<Order> known, int first, int left, int right) {
         BitSet needed = new BitSet();
         needed.set(0, first);
@@ -137,7 +148,10 @@ final class Deduction {
         return rules.follow(later) ? null : forbidden.apply(rules.edges(later));
     }
 
-    /** By version, those that certainly come later: by the problem, by the known orders, or since their writer had read it. */
+    /**
+     * By version, those that certainly come later: by the problem, by the known orders, or since
+     * their writer had read it.
+     */
     private List<BitSet> certainOrder(List<Order> known) {
         List<BitSet> sure = problem.sure();
         for (int version = 0; version < problem.versions(); version++) {

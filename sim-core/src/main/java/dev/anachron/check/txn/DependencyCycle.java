@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** A cycle of transactions: each comes before the next, and the last before the first. It can shorten itself, and names the anomaly that its edges form. */
+/**
+ * A cycle of transactions: each comes before the next, and the last before the first. It can
+ * shorten itself, and names the anomaly that its edges form.
+ */
 record DependencyCycle(List<Step> steps) {
     DependencyCycle {
         steps = joined(steps);
@@ -30,7 +33,10 @@ record DependencyCycle(List<Step> steps) {
         }
     }
 
-    /** Merges consecutive steps of real time, or of a session, into one, since both orders are transitive. */
+    /**
+     * Merges consecutive steps of real time, or of a session, into one, since both orders are
+     * transitive.
+     */
     private static List<Step> joined(List<Step> steps) {
         List<Step> joined = new ArrayList<>();
         for (Step step : steps) {
@@ -71,7 +77,10 @@ record DependencyCycle(List<Step> steps) {
         return new DependencyCycle(kept);
     }
 
-    /** The smallest cycle made of a part of this one and one edge of time or of a session; this cycle if there is none. */
+    /**
+     * The smallest cycle made of a part of this one and one edge of time or of a session; this
+     * cycle if there is none.
+     */
     DependencyCycle closed(Edge why, BiPredicate<Integer, Integer> before) {
         for (int length = 1; length < size() - 1; length++) {
             for (int start = 0; start < size(); start++) {

@@ -2,7 +2,10 @@ package dev.anachron.check.txn;
 
 import java.util.Arrays;
 
-/** Gives {@link OrderSearch} its first guess at the order of writes that reads do not show: the order in which they had visibly taken effect. */
+/**
+ * Gives {@link OrderSearch} its first guess at the order of writes that reads do not show: the
+ * order in which they had visibly taken effect.
+ */
 final class FirstSeen {
     private FirstSeen() {}
 
@@ -36,7 +39,10 @@ final class FirstSeen {
         return chain;
     }
 
-    /** Sorts one key's versions. A span packs two moments into a long: a value's first return (upper half) and its last call. */
+    /**
+     * Sorts one key's versions. A span packs two moments into a long: a value's first return (upper
+     * half) and its last call.
+     */
     private static void sort(int[] chain, int from, int to, int[] firstReturn, int[] lastCall) {
         long[] spans = new long[to - from];
         int count = 0;

@@ -14,10 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 
-/** The checker for one isolation level. It lets {@link IsolationJudge} judge all levels of a run once, and returns its own level's verdict. */
+/**
+ * The checker for one isolation level. It lets {@link IsolationJudge} judge all levels of a run
+ * once, and returns its own level's verdict.
+ */
 public final class IsolationChecker implements Checker {
     /** The usual levels, from the strongest to the weakest. */
-    public static final List<Checker> ALL = Isolation.USUAL.levels().stream().map(level -> (Checker) new IsolationChecker(level.promise())).toList();
+    public static final List<Checker> ALL = Isolation.USUAL.levels().stream()
+            .map(level -> (Checker) new IsolationChecker(level.promise()))
+            .toList();
 
     private static final Verdict NONE =
             Verdict.unknown("This is a promise about transactions, and there were none.");
@@ -69,9 +74,14 @@ public final class IsolationChecker implements Checker {
         return judges(run.history()) ? run.answer(VERDICTS).getOrDefault(level, NONE) : NONE;
     }
 
-    /** Gives the evidence of a verdict the ids and times of the run's operations, in place of the judge's numbers of transactions. */
+    /**
+     * Gives the evidence of a verdict the ids and times of the run's operations, in place of the
+     * judge's numbers of transactions.
+     */
     static Verdict placed(Verdict verdict, IntFunction<Operation> operations) {
-        List<Evidence> evidence = verdict.evidence().stream().map(piece -> placed(piece, operations.apply(piece.operation()))).toList();
+        List<Evidence> evidence = verdict.evidence().stream()
+                .map(piece -> placed(piece, operations.apply(piece.operation())))
+                .toList();
         return new Verdict(verdict.status(), verdict.reason(), evidence, verdict.tested());
     }
 

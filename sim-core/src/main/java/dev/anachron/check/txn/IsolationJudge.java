@@ -49,7 +49,10 @@ public final class IsolationJudge {
 
     /** The search for an order of writes; null if reads show this order. */
     private @Nullable OrderSearch search;
-    /** The history with its order of writes, or with the one that the store claims; null if there is neither. */
+    /**
+     * The history with its order of writes, or with the one that the store claims; null if there is
+     * neither.
+     */
     private @Nullable Ordering ordering;
 
     private IsolationJudge(Transactions withLists, long budget, IntUnaryOperator numbers) {
@@ -96,7 +99,10 @@ public final class IsolationJudge {
         return asked;
     }
 
-    /** A guessed writer can show that a level holds. It cannot show a violation, since another guess might have none. */
+    /**
+     * A guessed writer can show that a level holds. It cannot show a violation, since another guess
+     * might have none.
+     */
     private static Map<Promise, Verdict> withoutGuesses(
             Transactions txns, LevelMap map, long budget, IntUnaryOperator numbers) {
         Map<Promise, Verdict> all = new IsolationJudge(txns, budget, numbers).judge(map);
@@ -118,7 +124,10 @@ public final class IsolationJudge {
         return all;
     }
 
-    /** The usual levels that imply this one, if it needs a search. Their extra edges of time and sessions often make that search quicker. */
+    /**
+     * The usual levels that imply this one, if it needs a search. Their extra edges of time and
+     * sessions often make that search quicker.
+     */
     private static List<Promise> strongerLevels(Promise promise) {
         Isolation level = Isolation.of(promise);
         return CommitOrder.decides(level) || level.forbids() == Forbids.CHAINS
@@ -129,7 +138,10 @@ public final class IsolationJudge {
                         .toList();
     }
 
-    /** Without times, a level that demands the order of real time can be violated, but not be shown to hold. */
+    /**
+     * Without times, a level that demands the order of real time can be violated, but not be shown
+     * to hold.
+     */
     private static Verdict unknownWithoutTimes(Promise level, Transactions txns, Verdict verdict) {
         return txns.timed()
                         || Isolation.of(level).time() != Time.REAL
@@ -202,7 +214,10 @@ public final class IsolationJudge {
         return new Precedence(txns, writers, order, Objects.requireNonNull(reads)).ordering();
     }
 
-    /** Judges without the keys of values that were written twice. A violation on the other keys remains one. */
+    /**
+     * Judges without the keys of values that were written twice. A violation on the other keys
+     * remains one.
+     */
     private Map<Promise, Verdict> judgeWithoutRepeats(LevelMap map) {
         Verdict doubt = Verdict.unknown(repeatedValueText(writers.repeated()));
         boolean read = IntStream.range(0, txns.operations())
@@ -286,8 +301,8 @@ public final class IsolationJudge {
     }
 
     /**
-     * The proof with the fewest transactions. The graph leads from a missed write only to the next one, so its shortest
-     * cycle may be longer than that.
+     * The proof with the fewest transactions. The graph leads from a missed write only to the next
+     * one, so its shortest cycle may be longer than that.
      */
     private Verdict shortest(Isolation level, DependencyCycle cycle, Ordering ordering) {
         Verdict whole = story.of(cycle);
@@ -321,7 +336,10 @@ public final class IsolationJudge {
                 && verdict.evidence().size() < other.evidence().size();
     }
 
-    /** Whether an order of writes that is at hand satisfies a level and gives the lists of mixed objects. */
+    /**
+     * Whether an order of writes that is at hand satisfies a level and gives the lists of mixed
+     * objects.
+     */
     private boolean explainsLists(Isolation level) {
         VersionChain first = Objects.requireNonNull(versions);
         return Stream.of(first, search == null ? first : search.arranged())

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a wrong total of a bank by the transfers behind it: a lost update, or a transfer that the read saw only in part. */
+/**
+ * Explains a wrong total of a bank by the transfers behind it: a lost update, or a transfer that
+ * the read saw only in part.
+ */
 final class MetTransfers {
     private final History history;
     private final TransactionNumbers numbers;
@@ -32,12 +35,18 @@ final class MetTransfers {
         this.wrongRead = wrongRead;
     }
 
-    /** A verdict on two transfers, one of which lost its effect; otherwise on one that the read saw only in part. */
+    /**
+     * A verdict on two transfers, one of which lost its effect; otherwise on one that the read saw
+     * only in part.
+     */
     Optional<Verdict> explained() {
         return lostUpdate().or(this::partialTransfer);
     }
 
-    /** Finds two transfers that read the same version of a balance and both overwrote it, so that the first write is lost. */
+    /**
+     * Finds two transfers that read the same version of a balance and both overwrote it, so that
+     * the first write is lost.
+     */
     private Optional<Verdict> lostUpdate() {
         Map<String, Operation> updates = new TreeMap<>();
         for (Operation operation : history.operations()) {

@@ -57,7 +57,10 @@ final class MixedObjects {
         });
     }
 
-    /** Whether each list has exactly the items that were appended since the last write, in this order. */
+    /**
+     * Whether each list has exactly the items that were appended since the last write, in this
+     * order.
+     */
     boolean explainedBy(VersionChain order, ValueWriters writers) {
         int[] previous = new int[txns.operations()];
         Arrays.fill(previous, ABORTED);

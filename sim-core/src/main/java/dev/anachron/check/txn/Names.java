@@ -12,14 +12,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Gives each key or value of a history a small id, and turns ids back into texts. 0 stands for nil, and the others count from 1. */
+/**
+ * Gives each key or value of a history a small id, and turns ids back into texts. 0 stands for nil,
+ * and the others count from 1.
+ */
 public final class Names {
     private static final Pattern SHORT = Pattern.compile("-?\\d{1,9}");
-    /** Whole numbers that do not fit into an int are kept as texts; these certainly fit into a long. */
+    /**
+     * Whole numbers that do not fit into an int are kept as texts; these certainly fit into a long.
+     */
     private static final Pattern LARGE = Pattern.compile("-?\\d{10,18}");
 
     private final LongTable byNumber = new LongTable();
-    /** By small whole number, its id; 0 if it has none yet. Most histories use 1, 2, 3 … as values. */
+    /**
+     * By small whole number, its id; 0 if it has none yet. Most histories use 1, 2, 3 … as values.
+     */
     private int[] idOfSmall = new int[64];
 
     private final Map<String, Integer> byText = new TreeMap<>();
@@ -46,7 +53,10 @@ public final class Names {
         texts.set(0, name);
     }
 
-    /** The id of a write's value, looked up by the write's own {@code id}. If that already has another value, the text decides. */
+    /**
+     * The id of a write's value, looked up by the write's own {@code id}. If that already has
+     * another value, the text decides.
+     */
     public int ofWrite(long id, String value) {
         int number = of(id);
         return writeValues.computeIfAbsent(number, _ -> value).equals(value) ? number : of(value);

@@ -12,7 +12,10 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Selects the transactions that are examined together when a forbidden cycle may come from a wrong order of writes. */
+/**
+ * Selects the transactions that are examined together when a forbidden cycle may come from a wrong
+ * order of writes.
+ */
 final class Neighbours {
     /** At most this many transactions are examined together. */
     static final int MOST = 600;
@@ -43,7 +46,10 @@ final class Neighbours {
         return committed.length <= most;
     }
 
-    /** Transactions that wrote what these read, or read what these wrote. Another order of writes must fit them, too. */
+    /**
+     * Transactions that wrote what these read, or read what these wrote. Another order of writes
+     * must fit them, too.
+     */
     BitSet around(int[] some) {
         BitSet around = new BitSet();
         if (some.length == committed.length) {
@@ -61,7 +67,10 @@ final class Neighbours {
         return around;
     }
 
-    /** The transactions of a cycle, those from which they read, and for each missed key its last writer that certainly came before. */
+    /**
+     * The transactions of a cycle, those from which they read, and for each missed key its last
+     * writer that certainly came before.
+     */
     int[] few(Isolation level, DependencyCycle cycle) {
         BitSet few = new BitSet();
         for (DependencyCycle.Step step : cycle.steps()) {
@@ -85,7 +94,9 @@ final class Neighbours {
                 .findFirst();
     }
 
-    /** The transactions from which one read, and those to which edges of these kinds lead from it. */
+    /**
+     * The transactions from which one read, and those to which edges of these kinds lead from it.
+     */
     private IntStream neighbours(int transaction, Predicate<Edge> kinds) {
         Graph graph = ordering.graph();
         return IntStream.concat(
@@ -97,7 +108,10 @@ final class Neighbours {
                         .map(edge -> graph.to(transaction, edge)));
     }
 
-    /** The groups to examine: all transactions together, if wanted; otherwise connected ones, or those near a cycle. */
+    /**
+     * The groups to examine: all transactions together, if wanted; otherwise connected ones, or
+     * those near a cycle.
+     */
     List<int[]> groups(Isolation level, DependencyCycle cycle, boolean together) {
         if (together) {
             return List.of(committed);

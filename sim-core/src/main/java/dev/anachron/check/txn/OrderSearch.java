@@ -48,7 +48,10 @@ final class OrderSearch {
     /** By name, the levels that were decided without a search. */
     private final Map<Promise, CommitOrder> decided = new TreeMap<>();
 
-    /** Whether the search without stale readers was tried, and whether it or the store supplied an order worth keeping. */
+    /**
+     * Whether the search without stale readers was tried, and whether it or the store supplied an
+     * order worth keeping.
+     */
     private boolean triedWithoutStale;
 
     private boolean hasGoodOrder;
@@ -113,7 +116,9 @@ final class OrderSearch {
         ordering = null;
     }
 
-    /** If nothing tells when transactions ran: an order that explains what each of them had seen. */
+    /**
+     * If nothing tells when transactions ran: an order that explains what each of them had seen.
+     */
     private int[] commitOrder(int[] otherwise) {
         for (Promise level : map.has(CAUSAL) ? List.of(CAUSAL, ATOMIC) : List.of(ATOMIC)) {
             CommitOrder order = decided(level);
@@ -259,7 +264,10 @@ final class OrderSearch {
                         + " fits, and none that is certain contradicts this level.");
     }
 
-    /** Adds nearby transactions that were repaired before. They belong to the same problem, and one repair could undo the other. */
+    /**
+     * Adds nearby transactions that were repaired before. They belong to the same problem, and one
+     * repair could undo the other.
+     */
     private static int[] withRepaired(BitSet touched, int[] group, int near) {
         BitSet all = new BitSet();
         int end = group[group.length - 1] + near;
@@ -303,7 +311,10 @@ final class OrderSearch {
                         + " fits took more than " + budget + " steps; --budget gives it more.");
     }
 
-    /** Puts the versions into the order that was found, within the places that they had together. Returns whether any moved. */
+    /**
+     * Puts the versions into the order that was found, within the places that they had together.
+     * Returns whether any moved.
+     */
     private static boolean adopt(Arranging found, int[] chain, BitSet fixed) {
         VersionOrderProblem problem = found.puzzle();
         List<BitSet> later = found.order();

@@ -5,7 +5,10 @@ import dev.anachron.check.txn.Isolation.Time;
 
 import org.jspecify.annotations.Nullable;
 
-/** Finds the cycles that an isolation level forbids in the graph of a history, for one fixed order of its writes. */
+/**
+ * Finds the cycles that an isolation level forbids in the graph of a history, for one fixed order
+ * of its writes.
+ */
 final class Ordering {
     /** The default number of steps of a search for a cycle. */
     static final long BUDGET = 200_000_000;
@@ -32,7 +35,10 @@ final class Ordering {
         return tangles;
     }
 
-    /** Whether a level needs the search of {@link MissedWrites}: it forbids some cycles with one missed write. */
+    /**
+     * Whether a level needs the search of {@link MissedWrites}: it forbids some cycles with one
+     * missed write.
+     */
     static boolean searches(Forbids forbids) {
         return switch (forbids) {
             case VANISHING, LOST_UPDATES, FRACTURED, CHAINS, ONE_MISSED -> true;
@@ -51,7 +57,10 @@ final class Ordering {
                 || (!searches(level.forbids()) && !components(level).any());
     }
 
-    /** A shortest cycle that a level forbids; null if there is none, or if none was found within the budget. */
+    /**
+     * A shortest cycle that a level forbids; null if there is none, or if none was found within the
+     * budget.
+     */
     @Nullable
     DependencyCycle forbidden(Isolation level, long budget) {
         exhausted = false;
@@ -74,14 +83,20 @@ final class Ordering {
                 : smaller(cycle, level);
     }
 
-    /** The components without the edges that a level does not consider: they are far smaller without time. */
+    /**
+     * The components without the edges that a level does not consider: they are far smaller without
+     * time.
+     */
     private Components tangles(Time time) {
         return time == Time.REAL
                 ? tangles
                 : Components.of(graph, CycleAutomaton.of(Forbids.ALL, time), tangles);
     }
 
-    /** Shortens a cycle by direct edges of time and sessions, which the graph has only between neighbours. */
+    /**
+     * Shortens a cycle by direct edges of time and sessions, which the graph has only between
+     * neighbours.
+     */
     private DependencyCycle smaller(DependencyCycle cycle, Isolation level) {
         DependencyCycle smallest = cycle;
         if (level.time() == Time.REAL) {

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the updates that transactions lost. A write builds on the version that its transaction read, and a blind write on the
- * one that it replaces. An update is lost if the last version of its object does not build on it, directly or through others.
+ * Finds the updates that transactions lost. A write builds on the version that its transaction
+ * read, and a blind write on the one that it replaces. An update is lost if the last version of its
+ * object does not build on it, directly or through others.
  */
 public final class OverwrittenUpdates {
     private static final Dossier.Retained<List<LostUpdate>> QUESTION =
@@ -33,7 +34,10 @@ public final class OverwrittenUpdates {
      * @param read its last read of the object before them; null for none
      */
     private record Update(Operation transaction, @Nullable Action read, Action first, Action last) {
-        /** Whether this update ignored a write, by reading an older version. A dirty read may show a reused version, so the writer counts, too. */
+        /**
+         * Whether this update ignored a write, by reading an older version. A dirty read may show a
+         * reused version, so the writer counts, too.
+         */
         boolean skipped(Action write) {
             return read != null
                     && (write.version() > read.version()
@@ -42,7 +46,9 @@ public final class OverwrittenUpdates {
         }
     }
 
-    /** One entry for each acknowledged transaction with a lost update, in the order of their calls. */
+    /**
+     * One entry for each acknowledged transaction with a lost update, in the order of their calls.
+     */
     public static List<LostUpdate> of(Dossier run) {
         return IsolationChecker.judges(run.history()) ? run.answer(QUESTION) : List.of();
     }
@@ -105,7 +111,10 @@ public final class OverwrittenUpdates {
         }
     }
 
-    /** An append does not say which version it builds on, but the last list shows which items were kept. */
+    /**
+     * An append does not say which version it builds on, but the last list shows which items were
+     * kept.
+     */
     private void followList(NavigableMap<Long, Update> updates, Value last) {
         Set<Value> items = new LinkedHashSet<>(Value.items(last));
         Update kept = updates.lastEntry().getValue();

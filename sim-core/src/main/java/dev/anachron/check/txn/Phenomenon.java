@@ -4,7 +4,10 @@ import dev.anachron.subject.Promise;
 
 import java.util.List;
 
-/** The anomalies that are no cycles, named as in Elle (Kingsbury and Alvaro 2020), and the weakest levels that forbid each. */
+/**
+ * The anomalies that are no cycles, named as in Elle (Kingsbury and Alvaro 2020), and the weakest
+ * levels that forbid each.
+ */
 enum Phenomenon {
     UNWRITTEN("a value that was never written", Promise.READ_UNCOMMITTED),
     DUPLICATE_ELEMENTS("duplicate elements", Promise.READ_UNCOMMITTED),

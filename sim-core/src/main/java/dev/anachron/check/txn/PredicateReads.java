@@ -12,7 +12,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Turns each read by a condition (a "look", such as for all keys with a prefix) into reads of the objects that it found and of those that it missed. */
+/**
+ * Turns each read by a condition (a "look", such as for all keys with a prefix) into reads of the
+ * objects that it found and of those that it missed.
+ */
 public final class PredicateReads {
     private final SortedSet<String> keys;
     /** The number of answers to one read by a condition: each node answers for its own objects. */
@@ -46,7 +49,10 @@ public final class PredicateReads {
         return looks == 0 ? Integer.MAX_VALUE : (int) ((answers + looks - 1) / looks);
     }
 
-    /** The sum of the numbers that a transaction had read or written in the end. It tells which {@code only if} stopped it. */
+    /**
+     * The sum of the numbers that a transaction had read or written in the end. It tells which
+     * {@code only if} stopped it.
+     */
     private static long sum(List<Action> actions) {
         Map<String, Long> numbers = new TreeMap<>();
         for (Action action : actions) {

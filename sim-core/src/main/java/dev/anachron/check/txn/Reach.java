@@ -50,7 +50,10 @@ final class Reach {
         this.cyclic = !visit(next);
     }
 
-    /** Fills {@link #reachable} and {@link #rank} by a depth-first search; false if there is a cycle. */
+    /**
+     * Fills {@link #reachable} and {@link #rank} by a depth-first search; false if there is a
+     * cycle.
+     */
     private boolean visit(List<IntList> next) {
         int[] edge = new int[reachable.length];
         int[] path = new int[reachable.length];

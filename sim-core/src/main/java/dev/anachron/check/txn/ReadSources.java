@@ -30,7 +30,10 @@ final class ReadSources {
     /** By operation, the previous one on the same key in the same transaction. */
     private final int[] previousOnKey;
 
-    /** By version, a transaction that read it and then wrote the key. The index is the key for an initial version, else keys + write. */
+    /**
+     * By version, a transaction that read it and then wrote the key. The index is the key for an
+     * initial version, else keys + write.
+     */
     private final int[] updaterOf;
 
     private boolean afterOwnWrite;
@@ -59,7 +62,10 @@ final class ReadSources {
         }
     }
 
-    /** The write that a read returned, or {@link #INITIAL}, or {@link #NONE}. All operations of a transaction not known to have committed get NONE. */
+    /**
+     * The write that a read returned, or {@link #INITIAL}, or {@link #NONE}. All operations of a
+     * transaction not known to have committed get NONE.
+     */
     int saw(int read) {
         return saw[read];
     }
@@ -69,7 +75,10 @@ final class ReadSources {
         return saw[read] < 0 ? NONE : writers.owner(saw[read]);
     }
 
-    /** Whether some transaction read an object that it had written, so that it could have missed this. */
+    /**
+     * Whether some transaction read an object that it had written, so that it could have missed
+     * this.
+     */
     boolean afterOwnWrite() {
         return afterOwnWrite;
     }

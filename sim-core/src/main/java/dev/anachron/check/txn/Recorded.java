@@ -48,7 +48,10 @@ public final class Recorded {
         return new Recorded(history).transactions;
     }
 
-    /** The ids of the transactions whose clients got no answer, but which the trace shows to be aborted. */
+    /**
+     * The ids of the transactions whose clients got no answer, but which the trace shows to be
+     * aborted.
+     */
     public static SortedSet<Integer> aborted(History history, Trace trace) {
         SortedSet<Integer> aborted = new TreeSet<>();
         if (!TransactionContents.areTransactions(history)) {
@@ -73,7 +76,10 @@ public final class Recorded {
         return aborted;
     }
 
-    /** The names of the transactions that committed, in the order in which they did; empty without a trace. */
+    /**
+     * The names of the transactions that committed, in the order in which they did; empty without a
+     * trace.
+     */
     public static List<String> committed(Trace trace) {
         return trace.of(Noted.class)
                 .flatMap(noted -> noted.fact() instanceof Fact.Progress progress

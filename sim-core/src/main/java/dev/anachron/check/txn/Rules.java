@@ -17,7 +17,10 @@ final class Rules {
     private final VersionOrderProblem problem;
     private final Isolation level;
     private final CycleAutomaton automaton;
-    /** The transactions that each one read from, directly or through others, for levels that consider nothing else. */
+    /**
+     * The transactions that each one read from, directly or through others, for levels that
+     * consider nothing else.
+     */
     private final Reach chains;
 
     private final int[][] firstSeen;
@@ -113,7 +116,10 @@ final class Rules {
         return firstSeen[reader][writer] < before;
     }
 
-    /** By reader and writer, the operation that first saw the writer; -1 if the writer came before by time or session. */
+    /**
+     * By reader and writer, the operation that first saw the writer; -1 if the writer came before
+     * by time or session.
+     */
     private int[][] firstSeen() {
         int[][] seen = new int[problem.size()][problem.size()];
         for (int[] row : seen) {
@@ -134,7 +140,10 @@ final class Rules {
         return seen;
     }
 
-    /** Whether putting {@code left} before {@code right} places a version between the one that a transaction read and the one that it wrote. */
+    /**
+     * Whether putting {@code left} before {@code right} places a version between the one that a
+     * transaction read and the one that it wrote.
+     */
     private boolean losesUpdate(int left, int right, List<BitSet> later) {
         if (level.forbids() != Forbids.LOST_UPDATES) {
             return false;
@@ -161,7 +170,10 @@ final class Rules {
         return false;
     }
 
-    /** Whether the read's own transaction wrote a version, and another one wrote a version between this one and the one that was read. */
+    /**
+     * Whether the read's own transaction wrote a version, and another one wrote a version between
+     * this one and the one that was read.
+     */
     private boolean overwrites(Read read, int version, int between) {
         return !read.byCondition()
                 && read.reader() == problem.writer(version)

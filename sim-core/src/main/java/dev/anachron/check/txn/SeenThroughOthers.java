@@ -108,7 +108,10 @@ final class SeenThroughOthers {
         txns.clientOrder().linkOpen(graph, writers::committed);
     }
 
-    /** Copies the rows and places of a key's writers, so that each read finds them together in memory. */
+    /**
+     * Copies the rows and places of a key's writers, so that each read finds them together in
+     * memory.
+     */
     private void copyPlaces(int from, int end) {
         for (int at = end - 1; at >= from; at--) {
             place[at] = sessions.place(writer[at]);
@@ -153,7 +156,10 @@ final class SeenThroughOthers {
         }
     }
 
-    /** Passes on a node's direct predecessors: in its session, in its client's order, and once per read the writer that it read from. */
+    /**
+     * Passes on a node's direct predecessors: in its session, in its client's order, and once per
+     * read the writer that it read from.
+     */
     private void forEachEarlier(int transaction, IntConsumer sink) {
         IntList earlier = clientPredecessors.isEmpty() ? null : clientPredecessors.get(transaction);
         for (int at = 0; earlier != null && at < earlier.size(); at++) {

@@ -13,10 +13,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Searches for a serial order of all transactions that respects real time and explains every read, by running them in a
- * {@link SerialStore}. In a deadlock, each transaction of a cycle must run before the next one. Then an earlier write was
- * in the wrong place: the search backtracks to it and remembers which transaction must precede it. So it finds the order
- * of writes of a correct store even if many transactions overlap.
+ * Searches for a serial order of all transactions that respects real time and explains every read,
+ * by running them in a {@link SerialStore}. In a deadlock, each transaction of a cycle must run
+ * before the next one. Then an earlier write was in the wrong place: the search backtracks to it
+ * and remembers which transaction must precede it. So it finds the order of writes of a correct
+ * store even if many transactions overlap.
  */
 final class SerialRun {
     /** After this many backtracks without progress the search gives up. */

@@ -121,7 +121,10 @@ final class SerialStore {
         }
     }
 
-    /** The index of a version in the arrays: the key for an initial version, else the number of keys plus the write. */
+    /**
+     * The index of a version in the arrays: the key for an initial version, else the number of keys
+     * plus the write.
+     */
     private int version(int key, int write) {
         return write == ReadSources.INITIAL ? key : txns.keys().size() + write;
     }
@@ -131,8 +134,8 @@ final class SerialStore {
     }
 
     /**
-     * A transaction that must run before this one; {@link #NONE} if this one can run now, and itself if the version that
-     * it read is already overwritten.
+     * A transaction that must run before this one; {@link #NONE} if this one can run now, and
+     * itself if the version that it read is already overwritten.
      */
     int blocker(int transaction) {
         for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
@@ -195,8 +198,8 @@ final class SerialStore {
     }
 
     /**
-     * Another writer of the key that must return before the last reader of this write is called. It would overwrite this
-     * write too soon, so it must run first.
+     * Another writer of the key that must return before the last reader of this write is called. It
+     * would overwrite this write too soon, so it must run first.
      */
     private int earlierWriter(int write, int transaction) {
         int other = pendingWrites.first(txns.key(write));
@@ -209,8 +212,8 @@ final class SerialStore {
     }
 
     /**
-     * The transaction whose write this one cannot overwrite, because others have yet to read it. The two writes may be in
-     * the wrong order.
+     * The transaction whose write this one cannot overwrite, because others have yet to read it.
+     * The two writes may be in the wrong order.
      */
     int misplaced(int transaction) {
         for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
@@ -226,8 +229,8 @@ final class SerialStore {
     }
 
     /**
-     * Whether a transaction writes only keys that it read. Once it can run, no other transaction can write these keys
-     * before it, so it never has to wait.
+     * Whether a transaction writes only keys that it read. Once it can run, no other transaction
+     * can write these keys before it, so it never has to wait.
      */
     boolean onlyUpdates(int transaction) {
         for (int i = txns.first(transaction); i < txns.end(transaction); i++) {

@@ -3,8 +3,8 @@ package dev.anachron.check.txn;
 import java.util.Arrays;
 
 /**
- * When each transaction can have taken effect: between its call and its return, after those that it read from, and before
- * those that read from it.
+ * When each transaction can have taken effect: between its call and its return, after those that it
+ * read from, and before those that read from it.
  */
 final class Span {
     private final int[] earliest;
@@ -43,7 +43,10 @@ final class Span {
         return earliest[transaction];
     }
 
-    /** The place by which a transaction had taken effect; {@link Transactions#NEVER} if nothing shows one. */
+    /**
+     * The place by which a transaction had taken effect; {@link Transactions#NEVER} if nothing
+     * shows one.
+     */
     int latest(int transaction) {
         return latest[transaction];
     }

@@ -70,7 +70,10 @@ final class StaleReaders {
         return all.ok(transaction);
     }
 
-    /** Whether an order agrees with what the whole history shows, including the readers that were left out. */
+    /**
+     * Whether an order agrees with what the whole history shows, including the readers that were
+     * left out.
+     */
     private boolean keepsWhatIsKnown(int[] chain) {
         if (chain.length != known.chain().length) {
             return false;

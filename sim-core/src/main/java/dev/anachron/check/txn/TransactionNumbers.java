@@ -7,7 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Numbers transactions T1, T2 … when they are first named, so that each has one name in all verdicts and stories of a run. */
+/**
+ * Numbers transactions T1, T2 … when they are first named, so that each has one name in all
+ * verdicts and stories of a run.
+ */
 public final class TransactionNumbers {
     private static final Dossier.Question<TransactionNumbers> QUESTION =
             run -> new TransactionNumbers();
@@ -24,7 +27,10 @@ public final class TransactionNumbers {
         return numbers.computeIfAbsent(transaction, _ -> numbers.size() + 1);
     }
 
-    /** Goes on with the numbers that verdicts gave, and numbers the rest of their evidence, so that stories can be told in any order. */
+    /**
+     * Goes on with the numbers that verdicts gave, and numbers the rest of their evidence, so that
+     * stories can be told in any order.
+     */
     public void takeOver(TransactionNumbers given, List<Verdict> verdicts) {
         given.numbers.keySet().forEach(this::of);
         verdicts.stream()

@@ -71,7 +71,10 @@ public final class Transactions {
             int[] owners,
             List<String> clients) {}
 
-    /** The operations. {@code first} and {@code end} are by transaction, and {@code elements} holds all lists. */
+    /**
+     * The operations. {@code first} and {@code end} are by transaction, and {@code elements} holds
+     * all lists.
+     */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Table(
             int[] first,
@@ -112,7 +115,10 @@ public final class Transactions {
         }
     }
 
-    /** What the source of a history says about all of it. The methods of the same names explain each part. */
+    /**
+     * What the source of a history says about all of it. The methods of the same names explain each
+     * part.
+     */
     record Source(
             Names keys,
             Names values,
@@ -127,7 +133,10 @@ public final class Transactions {
     private final Table table;
     private final Source source;
 
-    /** The history from which this copy was made, and whose texts it shows; null if it shows its own. */
+    /**
+     * The history from which this copy was made, and whose texts it shows; null if it shows its
+     * own.
+     */
     private @Nullable Transactions original;
 
     private @Nullable ClientOrder clientOrder;
@@ -200,7 +209,10 @@ public final class Transactions {
         return clientOrder;
     }
 
-    /** By open client, its calls and answers in the order of time. An answer is the complement of its transaction. */
+    /**
+     * By open client, its calls and answers in the order of time. An answer is the complement of
+     * its transaction.
+     */
     private int[][] stepsOf(boolean[] open) {
         IntList all = new IntList();
         for (int i = 0; i < size(); i++) {
@@ -228,7 +240,10 @@ public final class Transactions {
         return steps;
     }
 
-    /** Whether one client made both, and was told of the first one's commit before it began the other. */
+    /**
+     * Whether one client made both, and was told of the first one's commit before it began the
+     * other.
+     */
     boolean precedesInSession(int earlier, int later) {
         return earlier < later
                 && answered(earlier)
@@ -263,7 +278,10 @@ public final class Transactions {
         return source.timed && calls.returned[earlier] < calls.call[later];
     }
 
-    /** A hint after a space, for a value that a read cannot have from any write; empty in a run, whose start is known. */
+    /**
+     * A hint after a space, for a value that a read cannot have from any write; empty in a run,
+     * whose start is known.
+     */
     String initialHint(int key, boolean list) {
         if (ofRun()) {
             return "";
@@ -289,7 +307,10 @@ public final class Transactions {
                 || (outcome[transaction] == Outcome.INFO && calls.withReads.get(transaction));
     }
 
-    /** Whether a transaction's client was told that it committed. Only then do later ones of its session follow it. */
+    /**
+     * Whether a transaction's client was told that it committed. Only then do later ones of its
+     * session follow it.
+     */
     boolean answered(int transaction) {
         return outcome[transaction] == Outcome.OK;
     }
@@ -335,7 +356,10 @@ public final class Transactions {
         return table.key[operation];
     }
 
-    /** What an operation wrote, appended or read; of a list that was read, the place of its first element. */
+    /**
+     * What an operation wrote, appended or read; of a list that was read, the place of its first
+     * element.
+     */
     public int value(int operation) {
         return table.value[operation];
     }

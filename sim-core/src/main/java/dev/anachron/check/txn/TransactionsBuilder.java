@@ -28,7 +28,10 @@ public final class TransactionsBuilder {
     private final IntList elements = new IntList();
     private final Names keys = new Names();
     private final Names values = new Names();
-    /** By key, the operation that read its longest list. Shorter lists are usually a prefix of it, and share its storage. */
+    /**
+     * By key, the operation that read its longest list. Shorter lists are usually a prefix of it,
+     * and share its storage.
+     */
     private final IntList longest = new IntList();
 
     private final LongTable sessions = new LongTable();
@@ -79,7 +82,10 @@ public final class TransactionsBuilder {
         return session.size() - 1;
     }
 
-    /** Adds a call of a named client or connection, whose session goes on after a transaction without an answer. */
+    /**
+     * Adds a call of a named client or connection, whose session goes on after a transaction
+     * without an answer.
+     */
     public int call(String client, int line) {
         // Named clients get process numbers from -2 downwards, apart from the real ones.
         int known = clients.size();
@@ -91,7 +97,10 @@ public final class TransactionsBuilder {
         return transaction;
     }
 
-    /** Adds the return of a transaction. All its operations must follow before the next call or return. */
+    /**
+     * Adds the return of a transaction. All its operations must follow before the next call or
+     * return.
+     */
     public void returned(int transaction, Outcome result) {
         outcome.set(transaction, result);
         returned.set(transaction, result == Outcome.INFO ? Transactions.NEVER : moments);
@@ -106,7 +115,10 @@ public final class TransactionsBuilder {
         current = transaction;
     }
 
-    /** Declares that the current transaction took effect and that its reads count, although it had no answer. */
+    /**
+     * Declares that the current transaction took effect and that its reads count, although it had
+     * no answer.
+     */
     public void knownToHaveRead() {
         withReads.set(current);
     }
@@ -157,16 +169,21 @@ public final class TransactionsBuilder {
     }
 
     /**
-     * Declares that this is the history of a run, whose values are known by the ids of their writes.
+     * Declares that this is the history of a run, whose values are known by the ids of their
+     * writes.
      *
-     * @param ordered whether the ids follow the store's versions, so that their order is tried first
+     * @param ordered whether the ids follow the store's versions, so that their order is tried
+     *     first
      */
     public void ofRun(boolean ordered) {
         ofRun = true;
         hinted = ordered;
     }
 
-    /** Declares that only the order of each session is known. All calls must come before the first return. */
+    /**
+     * Declares that only the order of each session is known. All calls must come before the first
+     * return.
+     */
     public void untimed() {
         timed = false;
     }

@@ -20,7 +20,10 @@ final class ValueWriters {
     private final int[] owner;
     /** By value, the first operation that wrote it. In most histories it is the only one. */
     private final int[] firstWrite;
-    /** By key and value, the operation that wrote it, if another one wrote this value to another key. */
+    /**
+     * By key and value, the operation that wrote it, if another one wrote this value to another
+     * key.
+     */
     private final LongTable writesByKeyAndValue = new LongTable();
 
     /** Writes that their own transaction overwrote. */
@@ -30,11 +33,17 @@ final class ValueWriters {
     private boolean severalVersions;
 
     private final boolean[] committed;
-    /** A value that was written twice and read, if there is one. Then the read does not show which write it saw. */
+    /**
+     * A value that was written twice and read, if there is one. Then the read does not show which
+     * write it saw.
+     */
     private int repeated = NONE;
     /** The keys of such values. */
     private final BitSet doubtful = new BitSet();
-    /** By key and value of a register, a write after which a read no longer tells which write it saw. */
+    /**
+     * By key and value of a register, a write after which a read no longer tells which write it
+     * saw.
+     */
     private final LongTable repeatedWrites = new LongTable();
 
     ValueWriters(Transactions txns) {

@@ -109,8 +109,9 @@ final class VersionChain {
     }
 
     /**
-     * A list that lacks an item with an earlier version than its last one was not built on that version. The answers alone
-     * would also fit a stale read, but the store has told both clients otherwise.
+     * A list that lacks an item with an earlier version than its last one was not built on that
+     * version. The answers alone would also fit a stale read, but the store has told both clients
+     * otherwise.
      *
      * @param unseen the place of the first version that no list shows
      */
@@ -296,7 +297,9 @@ final class VersionChain {
         }
     }
 
-    /** A copy of the versions with another order of the loose ones, which are certain from then on. */
+    /**
+     * A copy of the versions with another order of the loose ones, which are certain from then on.
+     */
     VersionChain arranged(int[] order) {
         return new VersionChain(
                 txns, writers, longest, begin, Arrays.copyOfRange(begin, 1, begin.length), order);

@@ -117,7 +117,9 @@ final class VersionOrderProblem {
         }
     }
 
-    /** The number in this problem of a transaction of the history; negative if it is not part of it. */
+    /**
+     * The number in this problem of a transaction of the history; negative if it is not part of it.
+     */
     private int local(int transaction) {
         return Arrays.binarySearch(transactions, transaction);
     }

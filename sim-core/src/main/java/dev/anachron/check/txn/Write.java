@@ -18,7 +18,10 @@ public final class Write {
     final boolean computed;
 
     Value value;
-    /** The place of the written value among the values of its object, according to the store; 0 if it is not known. */
+    /**
+     * The place of the written value among the values of its object, according to the store; 0 if
+     * it is not known.
+     */
     long version;
     /** Whether a client read the write. */
     boolean seen;

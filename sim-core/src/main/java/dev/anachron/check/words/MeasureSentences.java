@@ -14,7 +14,10 @@ import dev.anachron.check.measure.UnavailableFor;
 
 import java.util.Optional;
 
-/** Words the value of a measure for reports, as a clause ({@code 3 reads were stale}) or as a number with its unit. Lower bounds are marked. */
+/**
+ * Words the value of a measure for reports, as a clause ({@code 3 reads were stale}) or as a number
+ * with its unit. Lower bounds are marked.
+ */
 public final class MeasureSentences {
     private MeasureSentences() {}
 

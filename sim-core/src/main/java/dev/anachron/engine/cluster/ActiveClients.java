@@ -28,7 +28,10 @@ final class ActiveClients {
         }
     }
 
-    /** Adds the idle clients that the final reads need, since no other client sees one of their nodes. */
+    /**
+     * Adds the idle clients that the final reads need, since no other client sees one of their
+     * nodes.
+     */
     private void addFinalReaders(List<ClientPlan> clients) {
         Set<NodeId> seen = new LinkedHashSet<>();
         all.stream()

@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the {@link Reach} of each client and router: its nodes with their distances. Consecutive clients with equal links share one. */
+/**
+ * Builds the {@link Reach} of each client and router: its nodes with their distances. Consecutive
+ * clients with equal links share one.
+ */
 final class ClientLinks {
     private final Setup setup;
     private final LastingDelays delays;

@@ -54,7 +54,10 @@ public final class Clients {
         cluster.shards().all().forEach(shard -> services.put(shard.name(), cluster.service(shard)));
     }
 
-    /** Adds a process for each client. Its handlers take no time, and only its wall clock can be wrong, so its timers keep the schedule. */
+    /**
+     * Adds a process for each client. Its handlers take no time, and only its wall clock can be
+     * wrong, so its timers keep the schedule.
+     */
     public void addProcesses() {
         for (ClientPlan plan : setup.clients()) {
             ClockError error =

@@ -18,7 +18,10 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** The connection pool of an open client, which sends at its rate without waiting. It reuses idle connections, and creates a process for each new one. */
+/**
+ * The connection pool of an open client, which sends at its rate without waiting. It reuses idle
+ * connections, and creates a process for each new one.
+ */
 final class Connections implements ConnectionPool {
     /** With this many parties in a run, clients skip requests instead. */
     private static final int PARTIES_AT_MOST = 200_000;

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Records how each node's own copy of an object changes over time, for the first objects that clients use. */
+/**
+ * Records how each node's own copy of an object changes over time, for the first objects that
+ * clients use.
+ */
 public final class LocalValues {
     /** Each object is read after every handler, and a report could not show more. */
     private static final int MAX_OBJECTS = 40;

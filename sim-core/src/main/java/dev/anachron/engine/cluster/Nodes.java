@@ -28,7 +28,10 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Creates, starts and restarts the nodes of a run, each in the software version that is installed on it. It also opens and closes their protocols. */
+/**
+ * Creates, starts and restarts the nodes of a run, each in the software version that is installed
+ * on it. It also opens and closes their protocols.
+ */
 public final class Nodes {
     private final Setup setup;
     private final Setup.Cluster cluster;
@@ -100,7 +103,10 @@ public final class Nodes {
         process.life.start(fresh, GroupCommit.isOn(version.protocol(), version.settings()));
     }
 
-    /** Starts a node from its disk, unless that is unreadable; returns false if making the node threw an exception. */
+    /**
+     * Starts a node from its disk, unless that is unreadable; returns false if making the node
+     * threw an exception.
+     */
     public boolean restart(SimProcess process, int fault) {
         Recorder recorder = shared.recorder();
         int unreadableBy = process.disk.records.recover(shared.loop().nowNanos());

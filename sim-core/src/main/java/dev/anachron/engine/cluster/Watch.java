@@ -144,7 +144,10 @@ public final class Watch {
         changes.add(new States.Change(atNanos, process.id, field, value));
     }
 
-    /** The fields of a state. An overloaded node may have one for each of thousands of open requests. */
+    /**
+     * The fields of a state. An overloaded node may have one for each of thousands of open
+     * requests.
+     */
     private static final class Indexed {
         final List<Field> all;
         private final Map<String, Field> byName = new LinkedHashMap<>();

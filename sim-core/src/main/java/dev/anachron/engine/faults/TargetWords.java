@@ -16,12 +16,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the nodes that a fault's target, such as {@code leader} or {@code minority}, means when it strikes. Random choices are drawn once. */
+/**
+ * Finds the nodes that a fault's target, such as {@code leader} or {@code minority}, means when it
+ * strikes. Random choices are drawn once.
+ */
 final class TargetWords {
     private final Processes processes;
     private final Cluster cluster;
     private final RandomStream random;
-    /** By group, one random order for all words of a strike, so that the minority and the majority together are all nodes. */
+    /**
+     * By group, one random order for all words of a strike, so that the minority and the majority
+     * together are all nodes.
+     */
     private final SortedMap<String, List<NodeId>> shuffled = new TreeMap<>();
 
     /** The node whose event triggered the fault; null if none did. */
@@ -54,7 +60,10 @@ final class TargetWords {
                         word, resolve(word), !leader(among(word).nodes()).isEmpty()));
     }
 
-    /** Whether {@code it} or {@code follower} is the name of a node or client in this scenario, and so no role. */
+    /**
+     * Whether {@code it} or {@code follower} is the name of a node or client in this scenario, and
+     * so no role.
+     */
     private boolean isName(String word) {
         return (word.equals(Targets.IT) || word.equals(Targets.FOLLOWER))
                 && processes.has(new NodeId(word));
@@ -82,7 +91,8 @@ final class TargetWords {
             case "followers", "backups" -> followers(nodes);
             case Targets.FOLLOWER -> follower(nodes);
             case "all" -> nodes;
-            case "clients" -> processes.parties().stream().filter(p -> !nodes.contains(p)).toList();
+            case "clients" ->
+                processes.parties().stream().filter(p -> !nodes.contains(p)).toList();
             case "one" -> shuffled(among).subList(0, 1);
             case "minority" -> shuffled(among).subList(0, minority);
             case "majority" -> shuffled(among).subList(minority, nodes.size());
@@ -113,13 +123,20 @@ final class TargetWords {
     }
 
     private List<NodeId> followers(List<NodeId> nodes) {
-        return nodes.stream().filter(node -> processes.get(node).life.isUp()
-                        && !processes.get(node).handlers.state().leads()).toList();
+        return nodes.stream()
+                .filter(node -> processes.get(node).life.isUp()
+                        && !processes.get(node).handlers.state().leads())
+                .toList();
     }
 
-    /** The first follower, so that faults of one moment agree. While no node leads, it skips the first node, which usually becomes leader. */
+    /**
+     * The first follower, so that faults of one moment agree. While no node leads, it skips the
+     * first node, which usually becomes leader.
+     */
     private List<NodeId> follower(List<NodeId> nodes) {
-        List<NodeId> all = followers(nodes).stream().filter(node -> !cluster.shards().routers().contains(node)).toList();
+        List<NodeId> all = followers(nodes).stream()
+                .filter(node -> !cluster.shards().routers().contains(node))
+                .toList();
         return all.stream()
                 .skip(all.size() > 1 && leader(nodes).isEmpty() ? 1 : 0)
                 .limit(1)

@@ -9,7 +9,10 @@ import dev.anachron.trace.NodeException;
 
 import java.util.List;
 
-/** The crash of a node by its own exception. Its description is in the hash, so it has nothing that depends on the JDK. */
+/**
+ * The crash of a node by its own exception. Its description is in the hash, so it has nothing that
+ * depends on the JDK.
+ */
 record UncaughtException(NodeException exception) implements Fault {
 
     @Override

@@ -2,7 +2,9 @@ package dev.anachron.engine.loop;
 
 import dev.anachron.base.SimTime;
 
-/** An event that can be moved or cancelled. Its earlier places in the queue remain, and are ignored. */
+/**
+ * An event that can be moved or cancelled. Its earlier places in the queue remain, and are ignored.
+ */
 public abstract class Alarm extends Event {
     private final EventLoop loop;
     private long atNanos = SimTime.NEVER;

@@ -1,6 +1,9 @@
 package dev.anachron.engine.loop;
 
-/** Something that happens at an instant of virtual time. It is a class, since Java calls and casts those faster than interfaces. */
+/**
+ * Something that happens at an instant of virtual time. It is a class, since Java calls and casts
+ * those faster than interfaces.
+ */
 public abstract class Event {
     public abstract void happen();
 

@@ -5,11 +5,17 @@ import dev.anachron.observation.SimulationException;
 
 import java.util.function.BooleanSupplier;
 
-/** Keeps the virtual time, and executes one event after the other: by time, and within an instant in the order of scheduling. */
+/**
+ * Keeps the virtual time, and executes one event after the other: by time, and within an instant in
+ * the order of scheduling.
+ */
 public final class EventLoop {
     static final long NOT_SCHEDULED = -1;
 
-    /** Limits for events that cause each other without any time passing. Beyond them, the run is taken to be stuck. */
+    /**
+     * Limits for events that cause each other without any time passing. Beyond them, the run is
+     * taken to be stuck.
+     */
     private static final int MAX_CHAIN_LENGTH = 1_000_000;
 
     private static final int MAX_EVENTS_AT_ONCE = 2_000_000;
@@ -21,7 +27,10 @@ public final class EventLoop {
     private long events;
     private long eventsBeforeInstant;
 
-    /** How many events in a row have caused each other at this instant, and the least sequence number that continues this chain. */
+    /**
+     * How many events in a row have caused each other at this instant, and the least sequence
+     * number that continues this chain.
+     */
     private int chainLength;
 
     private long nextLink;
@@ -49,7 +58,9 @@ public final class EventLoop {
         event.happen();
     }
 
-    /** Schedules an event unless it is beyond the end of the run, and returns its sequence number. */
+    /**
+     * Schedules an event unless it is beyond the end of the run, and returns its sequence number.
+     */
     public long at(long atNanos, Event event) {
         if (atNanos < nowNanos) {
             throw new SimulationException(
@@ -84,7 +95,10 @@ public final class EventLoop {
         return events;
     }
 
-    /** The present event's place in the order of scheduling; valid until that event schedules another. */
+    /**
+     * The present event's place in the order of scheduling; valid until that event schedules
+     * another.
+     */
     long sequence() {
         return queue.sequence();
     }

@@ -1,8 +1,8 @@
 package dev.anachron.engine.loop;
 
 /**
- * A priority queue of events by (time, sequence); the sequence is the order of scheduling. To understand the loop, {@link
- * #schedule} and {@link #take} are enough. The rest is for speed.
+ * A priority queue of events by (time, sequence); the sequence is the order of scheduling. To
+ * understand the loop, {@link #schedule} and {@link #take} are enough. The rest is for speed.
  *
  * <p>Events that are <em>near</em> are in a {@link Tournament}, whose winner is the next event.
  * With up to some thousand events, the whole next minute is near. With more events, only a shorter
@@ -14,7 +14,10 @@ package dev.anachron.engine.loop;
  */
 final class EventQueue {
     private static final int NEAR_AT_MOST = 1 << 15;
-    /** A bucket is split further while it has more than 1/STRETCHES of the greatest number of near events. */
+    /**
+     * A bucket is split further while it has more than 1/STRETCHES of the greatest number of near
+     * events.
+     */
     private static final int STRETCHES = 32;
 
     private final Tournament near = new Tournament();
@@ -22,7 +25,10 @@ final class EventQueue {
     /** The tournament has at most this many seats, unless all its events are of one instant. */
     private final int nearAtMost;
 
-    /** The near events are those in the same block of 2 to the power of this many nanoseconds as the last event. */
+    /**
+     * The near events are those in the same block of 2 to the power of this many nanoseconds as the
+     * last event.
+     */
     private int nearBits = Tournament.BLOCK_BITS;
     /** The last nanosecond of this block. */
     private long nearUntil = (1L << Tournament.BLOCK_BITS) - 1;
@@ -53,7 +59,10 @@ final class EventQueue {
         return scheduled;
     }
 
-    /** Schedules an event, not before the one that was taken or looked at last; returns its sequence. */
+    /**
+     * Schedules an event, not before the one that was taken or looked at last; returns its
+     * sequence.
+     */
     long schedule(long atNanos, Event event) {
         long sequence = scheduled++;
         size++;
@@ -68,7 +77,10 @@ final class EventQueue {
         return sequence;
     }
 
-    /** Makes room for more near events: from now on a shorter time is near, or the tournament has more seats. */
+    /**
+     * Makes room for more near events: from now on a shorter time is near, or the tournament has
+     * more seats.
+     */
     private void makeRoom() {
         while (near.isFull() && near.seats() >= nearAtMost && nearBits > 0) {
             far.turnTo(near.atNanos(), nearBits - Wheels.DIGIT_BITS);

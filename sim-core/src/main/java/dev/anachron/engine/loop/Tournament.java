@@ -29,12 +29,17 @@ final class Tournament {
 
     private final Entries entries = new Entries(SEATS_AT_LEAST);
     private int seats;
-    /** Match m is between the winners of matches 2m and 2m + 1. Match 1 is the final, and the seats come last. */
+    /**
+     * Match m is between the winners of matches 2m and 2m + 1. Match 1 is the final, and the seats
+     * come last.
+     */
     private long[] winners = new long[2 * SEATS_AT_LEAST];
 
     private int[] freeSeats = new int[SEATS_AT_LEAST];
     private int freeCount;
-    /** The seat of the event taken last, until another event takes it or the matches are settled. */
+    /**
+     * The seat of the event taken last, until another event takes it or the matches are settled.
+     */
     private int vacatedSeat;
 
     private long blockNanos;

@@ -20,7 +20,10 @@ final class Wheels {
 
     private static final int ROWS = 128;
 
-    /** A part of a bucket's table. Buckets share their trays, so that memory is only needed for the pending events. */
+    /**
+     * A part of a bucket's table. Buckets share their trays, so that memory is only needed for the
+     * pending events.
+     */
     private static final class Tray {
         final long[] atNanos = new long[ROWS];
         final Entries entries = new Entries(ROWS);
@@ -33,7 +36,10 @@ final class Wheels {
     private final @Nullable Tray[] buckets = new Tray[WHEELS * DIGITS];
 
     private final int[] counts = new int[WHEELS * DIGITS];
-    /** By wheel, a bit for each bucket that is not empty; and below, a bit for each wheel that is not empty. */
+    /**
+     * By wheel, a bit for each bucket that is not empty; and below, a bit for each wheel that is
+     * not empty.
+     */
     private final long[] occupied = new long[WHEELS];
 
     private int occupiedWheels;
@@ -171,7 +177,10 @@ final class Wheels {
 
     // Turning
 
-    /** Turns the wheels to the block of 2 to the power of {@code bits} nanoseconds around this instant. */
+    /**
+     * Turns the wheels to the block of 2 to the power of {@code bits} nanoseconds around this
+     * instant.
+     */
     void turnTo(long atNanos, int bits) {
         turnedTo = atNanos >>> bits << bits;
     }

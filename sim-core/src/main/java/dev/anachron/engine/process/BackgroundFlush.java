@@ -5,7 +5,10 @@ import dev.anachron.spi.ParallelFlush;
 
 import org.jspecify.annotations.Nullable;
 
-/** Lets a node with {@link ParallelFlush} flush its disk in the background, while its processor serves local reads that overtake the flush. */
+/**
+ * Lets a node with {@link ParallelFlush} flush its disk in the background, while its processor
+ * serves local reads that overtake the flush.
+ */
 final class BackgroundFlush {
     final ParallelFlush node;
     final Job job;
@@ -22,7 +25,10 @@ final class BackgroundFlush {
         this.job = new Job(process.id, loop, process::takeWaiting);
     }
 
-    /** Begins the flush, and sends what need not wait for it, as a leader does with its entries (Raft dissertation, 10.2.1). */
+    /**
+     * Begins the flush, and sends what need not wait for it, as a leader does with its entries
+     * (Raft dissertation, 10.2.1).
+     */
     void begin() {
         underWay = true;
         process.handlers.sendEarly(process.pending, node);
@@ -61,7 +67,10 @@ final class BackgroundFlush {
         }
     }
 
-    /** Answers the read that the processor has finished; returns false if its work was something else. */
+    /**
+     * Answers the read that the processor has finished; returns false if its work was something
+     * else.
+     */
     boolean answer() {
         if (read == null) {
             return false;

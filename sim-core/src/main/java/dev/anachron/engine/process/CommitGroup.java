@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The handlers whose effects are applied together: usually one. With group commit, a handler that saves opens the group to all inputs
- * that wait when it ends. No effect leaves before the flush, since any later handler may have seen unsaved state.
+ * The handlers whose effects are applied together: usually one. With group commit, a handler that
+ * saves opens the group to all inputs that wait when it ends. No effect leaves before the flush,
+ * since any later handler may have seen unsaved state.
  */
 final class CommitGroup {
     final List<Effects> handlers = new ArrayList<>();
@@ -36,7 +37,10 @@ final class CommitGroup {
         return open && handlers.size() == 1;
     }
 
-    /** Keeps the effects of the latest handler until the flush. A timer that it has reset must not fire meanwhile. */
+    /**
+     * Keeps the effects of the latest handler until the flush. A timer that it has reset must not
+     * fire meanwhile.
+     */
     void hold(Timers timers, int waiting) {
         if (hasJustOpened()) {
             freePlaces = waiting;
@@ -61,7 +65,10 @@ final class CommitGroup {
         open = false;
     }
 
-    /** Replaces successive messages to one receiver by a single one, as far as the node can combine them. */
+    /**
+     * Replaces successive messages to one receiver by a single one, as far as the node can combine
+     * them.
+     */
     void combineMessages(Node node) {
         if (handlers.size() == 1) {
             return;

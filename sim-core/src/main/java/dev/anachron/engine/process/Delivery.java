@@ -13,7 +13,10 @@ import dev.anachron.spi.ParallelFlush;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** A message: an event while it travels, and an input when it has arrived. It is then reused, so that sending creates no object. */
+/**
+ * A message: an event while it travels, and an input when it has arrived. It is then reused, so
+ * that sending creates no object.
+ */
 public final class Delivery extends Event implements Input {
     private final Deque<Delivery> unused;
     NodeId from;
@@ -56,7 +59,9 @@ public final class Delivery extends Event implements Input {
         return delivery;
     }
 
-    /** Notes the hop and the party that sent it, and the time that it normally needs from then on. */
+    /**
+     * Notes the hop and the party that sent it, and the time that it normally needs from then on.
+     */
     public void sent(@Nullable Hop by, int party, long atNanos, long nanos) {
         cause = by;
         sender = party;

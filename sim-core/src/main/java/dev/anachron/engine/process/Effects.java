@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What one handler has asked for, until it is applied. Arrays make a run faster than lists would; elements beyond a count are left over. */
+/**
+ * What one handler has asked for, until it is applied. Arrays make a run faster than lists would;
+ * elements beyond a count are left over.
+ */
 final class Effects {
     static final long CANCEL = -1;
 

@@ -42,7 +42,10 @@ public final class Handlers {
         this.outbox = new ProcessOutbox(process.id, context, recorder.causes, recorder.faults);
     }
 
-    /** Returns the effects of the input's handler; null if it has crashed the node, or is a timer that was reset while it waited. */
+    /**
+     * Returns the effects of the input's handler; null if it has crashed the node, or is a timer
+     * that was reset while it waited.
+     */
     @Nullable
     Effects run(Input input) {
         if (input instanceof Timers.Timeout due && !due.armed) {
@@ -66,7 +69,10 @@ public final class Handlers {
         return null;
     }
 
-    /** Runs an input that overtakes a flush. It takes no time, saves nothing and ends no step, since the node is still in the middle of one. */
+    /**
+     * Runs an input that overtakes a flush. It takes no time, saves nothing and ends no step, since
+     * the node is still in the middle of one.
+     */
     void runUrgent(Input input) {
         Effects effects = runWithoutSaves(input);
         if (effects != null) {
@@ -87,7 +93,9 @@ public final class Handlers {
         return effects;
     }
 
-    /** Sends the messages that need not wait for the flush, as far as each receiver's order allows. */
+    /**
+     * Sends the messages that need not wait for the flush, as far as each receiver's order allows.
+     */
     void sendEarly(CommitGroup group, ParallelFlush node) {
         group.combineMessages(process.life.node());
         Set<NodeId> waiting = new LinkedHashSet<>();
@@ -153,7 +161,10 @@ public final class Handlers {
         spareEffects.push(done);
     }
 
-    /** A role also leads if the node's state says so, since a protocol may report that in {@code state()} alone. */
+    /**
+     * A role also leads if the node's state says so, since a protocol may report that in
+     * {@code state()} alone.
+     */
     private Fact withLead(Fact fact) {
         if (!(fact instanceof Fact.Role role) || role.leads()) {
             return fact;

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inputs that wait while a process is busy or paused. They are first in, first out, until the end of a pause gives them a new
- * order. They are in memory, so a crash loses them.
+ * The inputs that wait while a process is busy or paused. They are first in, first out, until the
+ * end of a pause gives them a new order. They are in memory, so a crash loses them.
  */
 final class Inbox {
     private final Deque<Input> waiting = new ArrayDeque<>(0);
@@ -63,8 +63,8 @@ final class Inbox {
     }
 
     /**
-     * Orders all that waits, also from before the pause. By default a process that wakes reads its sockets before it looks at its
-     * timers, as an event loop over epoll does.
+     * Orders all that waits, also from before the pause. By default a process that wakes reads its
+     * sockets before it looks at its timers, as an event loop over epoll does.
      */
     void pauseEnded(boolean timersFirst, Interleaving interleaving) {
         List<Delivery> messages = new ArrayList<>();

@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The order in which a woken process reads its messages. A real server has a socket for each sender, and cannot see which was filled
- * first. So only the order within a connection is kept, and each next message comes from a random sender, as with Go's {@code select}.
+ * The order in which a woken process reads its messages. A real server has a socket for each
+ * sender, and cannot see which was filled first. So only the order within a connection is kept, and
+ * each next message comes from a random sender, as with Go's {@code select}.
  *
- * <p>Rejected: drawing evenly among all orders, or among all connections. A single request would then hardly ever come before a
- * hundred heartbeats, or the thousand connections of an open client would keep a node from hearing its peers.
+ * <p>Rejected: drawing evenly among all orders, or among all connections. A single request would
+ * then hardly ever come before a hundred heartbeats, or the thousand connections of an open client
+ * would keep a node from hearing its peers.
  */
 record Interleaving(RandomStream root, NodeId process) {
     /** Takes time linear in the number of messages. */

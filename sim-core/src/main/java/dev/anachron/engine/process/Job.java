@@ -5,7 +5,10 @@ import dev.anachron.base.SimTime;
 import dev.anachron.engine.loop.Alarm;
 import dev.anachron.engine.loop.EventLoop;
 
-/** Simulated work that takes time, and calls {@code done} at its end. It makes no progress while its process is paused or its disk has stalled. */
+/**
+ * Simulated work that takes time, and calls {@code done} at its end. It makes no progress while its
+ * process is paused or its disk has stalled.
+ */
 final class Job extends Alarm {
     private final NodeId process;
     private final EventLoop loop;

@@ -21,7 +21,10 @@ public final class LifeCycle {
     /** The faults that will pause it in the middle of its next handler. */
     public ActiveFaults pausesWithin = ActiveFaults.NONE;
 
-    /** Whether the machine refuses connections, from a crash until the restart. A machine without power stays silent. */
+    /**
+     * Whether the machine refuses connections, from a crash until the restart. A machine without
+     * power stays silent.
+     */
     public boolean refusesConnections;
 
     private final SimProcess process;
@@ -68,7 +71,10 @@ public final class LifeCycle {
         process.step(new Start(process.party.steps()));
     }
 
-    /** Forgets everything in memory, including the unsent messages of an unfinished step. The fault then calls {@link ProcessDisk#crash}. */
+    /**
+     * Forgets everything in memory, including the unsent messages of an unfinished step. The fault
+     * then calls {@link ProcessDisk#crash}.
+     */
     public void crash(int fault) {
         stop();
         node = null;
@@ -85,7 +91,10 @@ public final class LifeCycle {
         context.supervisor().changed(process);
     }
 
-    /** The process stops where it is, and goes on from there when it wakes. Meanwhile inputs wait in its {@link Inbox}. */
+    /**
+     * The process stops where it is, and goes on from there when it wakes. Meanwhile inputs wait in
+     * its {@link Inbox}.
+     */
     public void pause(int fault) {
         stop();
         if (!isPaused()) {
@@ -138,7 +147,10 @@ public final class LifeCycle {
         return node != null;
     }
 
-    /** Whether the process is up and has finished its first step, in which it reports what its disk had kept. */
+    /**
+     * Whether the process is up and has finished its first step, in which it reports what its disk
+     * had kept.
+     */
     public boolean hasRecovered() {
         return isUp() && !starting;
     }

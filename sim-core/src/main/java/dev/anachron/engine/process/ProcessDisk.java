@@ -68,7 +68,10 @@ public final class ProcessDisk {
         return true;
     }
 
-    /** Whether the process must wait for writes. With {@code disk.sync} it never does: they go to a buffer. */
+    /**
+     * Whether the process must wait for writes. With {@code disk.sync} it never does: they go to a
+     * buffer.
+     */
     boolean needsFlush() {
         return records.isWriting() && records.waits();
     }
@@ -101,7 +104,10 @@ public final class ProcessDisk {
         return nanos;
     }
 
-    /** How much of an input's wait went to the latest flush. One flush is a normal wait, and more are a queue. */
+    /**
+     * How much of an input's wait went to the latest flush. One flush is a normal wait, and more
+     * are a queue.
+     */
     long lastFlushSince(long arrivedNanos, long nowNanos) {
         return Math.max(
                 0, Math.min(nowNanos, normalUntilNanos) - Math.max(arrivedNanos, normalFromNanos));

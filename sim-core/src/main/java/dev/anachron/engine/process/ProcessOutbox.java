@@ -22,7 +22,10 @@ import dev.anachron.trace.Reason;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The outbox that a handler gets. It collects the handler's {@link Effects}, and passes its log lines and reasons for waiting or refusing to the records. */
+/**
+ * The outbox that a handler gets. It collects the handler's {@link Effects}, and passes its log
+ * lines and reasons for waiting or refusing to the records.
+ */
 final class ProcessOutbox implements Outbox, Journal, RuleLog, Heartbeats, Instructions {
     /** Null between handlers. */
     @Nullable

@@ -15,7 +15,9 @@ import java.util.Map;
 public final class Processes {
     private final Map<NodeId, SimProcess> byName = new LinkedHashMap<>();
 
-    /** Shared, since lists for each of a thousand processes would not fit the processor's caches. */
+    /**
+     * Shared, since lists for each of a thousand processes would not fit the processor's caches.
+     */
     private final Deque<Effects> unused = new ArrayDeque<>();
 
     public SimProcess add(NodeId id, ClockError error, Work work, ProcessContext context) {

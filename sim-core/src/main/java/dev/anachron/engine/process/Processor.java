@@ -10,7 +10,10 @@ import dev.anachron.scenario.Setup.Work;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Simulates the CPU of one process: it keeps the process busy for the time of a handler and of the flush, and applies faults that slow or pause it. */
+/**
+ * Simulates the CPU of one process: it keeps the process busy for the time of a handler and of the
+ * flush, and applies faults that slow or pause it.
+ */
 public final class Processor {
     /** A factor by which work takes longer, and its fault. */
     private record Slowness(int fault, double times) {}

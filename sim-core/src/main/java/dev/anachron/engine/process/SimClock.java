@@ -89,7 +89,9 @@ public final class SimClock implements LocalClock {
         return line.at(now);
     }
 
-    /** Counts a changed reading as an effect of the fault, even if the fault made it more accurate. */
+    /**
+     * Counts a changed reading as an effect of the fault, even if the fault made it more accurate.
+     */
     private void charge(int by, long error, long ownError) {
         long added = Math.abs(SimTime.plus(error, -ownError));
         if (added < NOTICEABLE_NANOS) {
@@ -111,8 +113,8 @@ public final class SimClock implements LocalClock {
     }
 
     /**
-     * The first true instant, not before now, at which the monotonic clock shows {@code localNanos};
-     * never for a stopped clock, or if it takes centuries.
+     * The first true instant, not before now, at which the monotonic clock shows
+     * {@code localNanos}; never for a stopped clock, or if it takes centuries.
      */
     long trueAt(long localNanos) {
         return monotonic.whenShows(localNanos, loop.nowNanos());
@@ -140,7 +142,10 @@ public final class SimClock implements LocalClock {
         }
     }
 
-    /** Counts an effect for a timer that has not fired by the end of the run, although it would have without the fault. */
+    /**
+     * Counts an effect for a timer that has not fired by the end of the run, although it would have
+     * without the fault.
+     */
     void rangNot(long dueNanos, long properlyDueNanos) {
         long now = loop.nowNanos();
         if (properlyDueNanos <= now && dueNanos > now) {
@@ -173,7 +178,10 @@ public final class SimClock implements LocalClock {
         setPace(driftPpb, by);
     }
 
-    /** Ends the effect of a fault on the speed: both clocks run at their own speed, or at that of another fault. */
+    /**
+     * Ends the effect of a fault on the speed: both clocks run at their own speed, or at that of
+     * another fault.
+     */
     public void paceNoMore(int by) {
         paces.removeIf(pace -> pace.by() == by);
         if (paces.isEmpty()) {

@@ -13,9 +13,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process of one node or client. It takes one input at a time through a {@link #step}: run the handler, save, send. Since it
- * sends only after it has saved, no message says anything that a crash could undo. Only a node with a {@link BackgroundFlush}
- * makes exceptions. (A power cut undoes more if the disk flushes only now and then: see {@link ProcessDisk}.)
+ * The process of one node or client. It takes one input at a time through a {@link #step}: run the
+ * handler, save, send. Since it sends only after it has saved, no message says anything that a
+ * crash could undo. Only a node with a {@link BackgroundFlush} makes exceptions. (A power cut
+ * undoes more if the disk flushes only now and then: see {@link ProcessDisk}.)
  */
 public final class SimProcess {
     public final NodeId id;
@@ -32,7 +33,10 @@ public final class SimProcess {
     /** The further connections of an open client, which pause with it and share its clock. */
     final List<SimProcess> connections = new ArrayList<>();
 
-    /** The effects of handlers that wait for the processor or the disk. The group is open while more handlers may join its flush. */
+    /**
+     * The effects of handlers that wait for the processor or the disk. The group is open while more
+     * handlers may join its flush.
+     */
     final CommitGroup pending = new CommitGroup();
 
     /** There is no background flush if the processor waits for each flush. */
@@ -104,7 +108,10 @@ public final class SimProcess {
         }
     }
 
-    /** The handler runs at once, but only collects its effects. They wait until the time for work and flush has passed. */
+    /**
+     * The handler runs at once, but only collects its effects. They wait until the time for work
+     * and flush has passed.
+     */
     void step(Input input) {
         if (!watches.isEmpty() && input instanceof Delivery delivery) {
             runWatch(delivery.message);
@@ -121,7 +128,10 @@ public final class SimProcess {
         processor.work(input, effects, disk.needsFlush() && !pending.isOpen());
     }
 
-    /** Runs an action when it is the turn of this very message, which may have to wait behind others. */
+    /**
+     * Runs an action when it is the turn of this very message, which may have to wait behind
+     * others.
+     */
     public void beforeHandling(Message message, Runnable action) {
         watches.add(new Watch(message, action));
     }
@@ -158,7 +168,10 @@ public final class SimProcess {
         life.stepEnded();
     }
 
-    /** Takes waiting inputs until the process is busy or has none. A paused process gets here only when it wakes. */
+    /**
+     * Takes waiting inputs until the process is busy or has none. A paused process gets here only
+     * when it wakes.
+     */
     void takeWaiting() {
         boolean more = true;
         while (more && !processor.isBusy()) {
@@ -189,7 +202,10 @@ public final class SimProcess {
         context.sender().lost(lost.from, id, lost.message);
     }
 
-    /** Whether the process is paused, or a message that arrived by this moment still waits in its inbox. */
+    /**
+     * Whether the process is paused, or a message that arrived by this moment still waits in its
+     * inbox.
+     */
     public boolean hasYetToRead(long arrivedNanos) {
         if (inbox.oldestArrivalNanos() <= arrivedNanos) {
             return true;

@@ -19,11 +19,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timers of one process, which go by its own clock. A timer that is reset for later keeps its alarm, and sets it again when it
- * rings too early. So a timer that is reset with every message costs the queue nothing.
+ * The timers of one process, which go by its own clock. A timer that is reset for later keeps its
+ * alarm, and sets it again when it rings too early. So a timer that is reset with every message
+ * costs the queue nothing.
  */
 public final class Timers {
-    /** {@link #longest} gives up beyond this many timers, as on an overloaded node, since it runs after every handler. */
+    /**
+     * {@link #longest} gives up beyond this many timers, as on an overloaded node, since it runs
+     * after every handler.
+     */
     private static final int SEARCHED_AT_MOST = 768;
 
     private static final Comparator<Timeout> BY_LENGTH = Comparator.comparingLong(
@@ -58,7 +62,9 @@ public final class Timers {
         private long localDueNanos;
         private long dueNanos;
 
-        /** When the timer would be due if no fault had changed the clock's speed since it was set. */
+        /**
+         * When the timer would be due if no fault had changed the clock's speed since it was set.
+         */
         private long properlyDueNanos;
 
         /** The input whose handler set it last. */
@@ -169,7 +175,10 @@ public final class Timers {
         timeout.properlyDueNanos = clock.trueAtOwnPace(localDueNanos, timeout.dueNanos);
     }
 
-    /** Creates a new timeout for a timer. An earlier one that waits in the inbox stays there, disarmed. */
+    /**
+     * Creates a new timeout for a timer. An earlier one that waits in the inbox stays there,
+     * disarmed.
+     */
     private Timeout replace(Timer timer) {
         if (timeouts.size() > pruneAt) {
             timeouts.values()
@@ -232,7 +241,10 @@ public final class Timers {
                 .sorted(Comparator.comparingLong(timeout -> timeout.generation));
     }
 
-    /** The traced timer that was set for the longest time, and of several the first; null if none is known. */
+    /**
+     * The traced timer that was set for the longest time, and of several the first; null if none is
+     * known.
+     */
     public @Nullable Timeout longest() {
         if (timeouts.size() > SEARCHED_AT_MOST) {
             return null;

@@ -35,7 +35,10 @@ public final class AllowanceMeter {
     /** The latest transaction of each connection. */
     private final Map<NodeId, Hop> calls = new LinkedHashMap<>();
 
-    /** For each operation, its call or its latest message that has arrived at a node; null once no answer is awaited. */
+    /**
+     * For each operation, its call or its latest message that has arrived at a node; null once no
+     * answer is awaited.
+     */
     private @Nullable Hop[] latestArrival = new Hop[16];
 
     private long[] allowedNanos = new long[16];
@@ -92,7 +95,10 @@ public final class AllowanceMeter {
         }
     }
 
-    /** A retry may overtake an attempt that was going well. The operation is then allowed the time of that attempt. */
+    /**
+     * A retry may overtake an attempt that was going well. The operation is then allowed the time
+     * of that attempt.
+     */
     private void answersLate(Hop hop, Message message) {
         Retried retried = overtaken.get(hop.to);
         if (retried != null
@@ -119,7 +125,10 @@ public final class AllowanceMeter {
         }
     }
 
-    /** Adds up the path to a step of a transaction now, since each step has its own round trips and may have waited for another batch. */
+    /**
+     * Adds up the path to a step of a transaction now, since each step has its own round trips and
+     * may have waited for another batch.
+     */
     private void takesStep(OperationStep step, Hop hop) {
         Hop call = calls.get(step.client());
         Hop earlier = call == null ? null : latestArrival[call.operation];

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ReferenceEquality") // a hop is one event
 final class AnswerPath {
-    /** If its path explains all but this much of an answer's time, searching further is not worth its cost. */
+    /**
+     * If its path explains all but this much of an answer's time, searching further is not worth
+     * its cost.
+     */
     private static final long NEGLIGIBLE_NANOS = SimTime.millis(10);
 
     private static final int HEARD_KEPT = 32;
@@ -33,7 +36,10 @@ final class AnswerPath {
     /** While the request's own way is added up, the hops of the path that it has joined. */
     private final List<Hop> joinedPath = new ArrayList<>();
 
-    /** For a forwarded request, the hop that told the follower its outcome. It is no repetition of the round before it. */
+    /**
+     * For a forwarded request, the hop that told the follower its outcome. It is no repetition of
+     * the round before it.
+     */
     private @Nullable Hop outcomeHop;
 
     /** For each node that has got a forwarded request, the latest other messages of nodes. */
@@ -113,7 +119,9 @@ final class AnswerPath {
         return hop != arrival && hop.handledNanos >= arrival.handledNanos;
     }
 
-    /** Whether a later reply of the same type brought the answer, so that this one was not enough. */
+    /**
+     * Whether a later reply of the same type brought the answer, so that this one was not enough.
+     */
     private static boolean isSpare(Hop spare, Hop answer) {
         for (Hop hop = answer; hop != null && isAfter(hop, spare); hop = hop.cause()) {
             boolean ofAnother =
@@ -125,7 +133,10 @@ final class AnswerPath {
         return false;
     }
 
-    /** Whether the operation reached this node before. An often aborted transaction has hundreds of arrivals. */
+    /**
+     * Whether the operation reached this node before. An often aborted transaction has hundreds of
+     * arrivals.
+     */
     private static boolean reachedNodeBefore(Hop arrival) {
         for (Hop before = arrival.earlier(); before != null; before = before.earlier()) {
             if (before.to == arrival.to) {
@@ -135,7 +146,10 @@ final class AnswerPath {
         return false;
     }
 
-    /** The request's own way to a node, its wait there, and the answer's path from the next hop on that node. */
+    /**
+     * The request's own way to a node, its wait there, and the answer's path from the next hop on
+     * that node.
+     */
     private long joinedNanos(long calledNanos, Hop answer, Hop arrival, Hop next) {
         long sinceNanos = arrival.handledNanos;
         counted.clear();
@@ -169,7 +183,10 @@ final class AnswerPath {
         return longest;
     }
 
-    /** The messages that lead from an earlier handler of its node to this hop; null if there are none. */
+    /**
+     * The messages that lead from an earlier handler of its node to this hop; null if there are
+     * none.
+     */
     @Nullable
     RoundTrip roundTrip(Hop last) {
         for (Hop hop = last; hop != null && hop.message != null; hop = hop.cause()) {

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts samples of a burst of messages or timers by node and type, so that it can name the commonest ones if the burst becomes a {@link Storm}. */
+/**
+ * Counts samples of a burst of messages or timers by node and type, so that it can name the
+ * commonest ones if the burst becomes a {@link Storm}.
+ */
 final class Burst {
     private final Storm.Kind kind;
     private final LeakyBucket bucket;

@@ -20,7 +20,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the causes that a run with a whole trace needs: the faults behind late messages, the reasons and logs of nodes, and the journal of transactions. */
+/**
+ * Keeps the causes that a run with a whole trace needs: the faults behind late messages, the
+ * reasons and logs of nodes, and the journal of transactions.
+ */
 public final class CauseRecorder {
     /** The log is in memory, unlike the events of a long run. */
     private static final int MAX_LOG_LINES = 100_000;

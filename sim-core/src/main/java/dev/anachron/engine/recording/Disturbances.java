@@ -19,7 +19,10 @@ public final class Disturbances {
 
     private final Map<NodeId, Long> lastByNode = new LinkedHashMap<>();
 
-    /** A node has crashed, or a message between nodes is lost. Any node may have passed a request on to there. */
+    /**
+     * A node has crashed, or a message between nodes is lost. Any node may have passed a request on
+     * to there.
+     */
     public void inCluster() {
         lastInCluster = ++count;
     }
@@ -36,7 +39,10 @@ public final class Disturbances {
         return count;
     }
 
-    /** Whether an event has concerned this node since {@link #count()} returned {@code earlierCount}. */
+    /**
+     * Whether an event has concerned this node since {@link #count()} returned
+     * {@code earlierCount}.
+     */
     public boolean anyAfter(long earlierCount, NodeId node) {
         return count > earlierCount
                 && (lastInCluster > earlierCount

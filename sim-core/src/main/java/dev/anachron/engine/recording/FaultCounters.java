@@ -10,7 +10,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
-/** Counts the effects of faults, such as {@code messagesDropped}. Faults are known by their numbers. */
+/**
+ * Counts the effects of faults, such as {@code messagesDropped}. Faults are known by their numbers.
+ */
 public final class FaultCounters implements Disk.Toll {
     /** The number that is used when no fault is the cause. */
     public static final int NOBODY = Disk.NOBODY;

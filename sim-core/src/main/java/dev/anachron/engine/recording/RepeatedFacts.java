@@ -9,9 +9,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the facts with which one node only repeats itself, as when it applies its log again after a restart. Of a long row of
- * them, the trace keeps the first and the last; else it would grow with restarts times entries. A fact that differs from
- * the node's last one at its position ends the row, so the checkers see it.
+ * Finds the facts with which one node only repeats itself, as when it applies its log again after a
+ * restart. Of a long row of them, the trace keeps the first and the last; else it would grow with
+ * restarts times entries. A fact that differs from the node's last one at its position ends the
+ * row, so the checkers see it.
  */
 final class RepeatedFacts {
     /** The mark of a fact that the trace leaves out. */
@@ -32,7 +33,8 @@ final class RepeatedFacts {
     /**
      * Takes the facts of one handler.
      *
-     * @return for each fact {@link #OMITTED}, or the number of facts omitted before it; null if all are kept
+     * @return for each fact {@link #OMITTED}, or the number of facts omitted before it; null if all
+     *     are kept
      */
     int @Nullable [] take(Fact[] all, int count) {
         marks = null;
@@ -69,7 +71,10 @@ final class RepeatedFacts {
         chosen.endRow();
     }
 
-    /** The facts of one class. It keeps only hashes, since a long run must be able to forget its entries. */
+    /**
+     * The facts of one class. It keeps only hashes, since a long run must be able to forget its
+     * entries.
+     */
     private final class Kind {
         /** By position; 0 for none. */
         private long[] hashes = {};

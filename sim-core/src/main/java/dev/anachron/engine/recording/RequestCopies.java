@@ -17,10 +17,16 @@ public final class RequestCopies {
 
     private record Attempt(NodeId client, long serial, long number) {}
 
-    /** By attempt, how many copies are neither refused nor lost. Only the latest operation of each client is kept. */
+    /**
+     * By attempt, how many copies are neither refused nor lost. Only the latest operation of each
+     * client is kept.
+     */
     private final Map<Attempt, Integer> liveCopies = new LinkedHashMap<>();
 
-    /** By client, the serial number of the request copied last, so that old attempts are purged only once per request. */
+    /**
+     * By client, the serial number of the request copied last, so that old attempts are purged only
+     * once per request.
+     */
     private final Map<NodeId, Long> serials = new LinkedHashMap<>();
 
     public void duplicated(Request request) {

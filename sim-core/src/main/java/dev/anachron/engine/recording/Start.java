@@ -30,7 +30,9 @@ final class Start {
 
     private final Shards shards;
 
-    /** Moves the beginning of the measuring window to the present, unless the whole start counts. */
+    /**
+     * Moves the beginning of the measuring window to the present, unless the whole start counts.
+     */
     private final BooleanSupplier beginWindow;
 
     private final Map<NodeId, Long> heldNanos = new LinkedHashMap<>();
@@ -65,7 +67,9 @@ final class Start {
         return awaitsAnswer;
     }
 
-    /** A new leader may need further round trips until it can answer, and until all nodes know it. */
+    /**
+     * A new leader may need further round trips until it can answer, and until all nodes know it.
+     */
     private boolean awaitsAnswer(long atNanos) {
         if (awaitsAnswer && atNanos - firstLeaderNanos > FirstElection.SLACK_NANOS) {
             awaitsAnswer = atNanos - firstLeaderNanos
@@ -114,7 +118,10 @@ final class Start {
         updateWindow(atNanos);
     }
 
-    /** The window begins with an election that a fault may hinder, and begins again if it succeeds all the same. */
+    /**
+     * The window begins with an election that a fault may hinder, and begins again if it succeeds
+     * all the same.
+     */
     private void updateWindow(long atNanos) {
         if (firstLeaderNanos == SimTime.NEVER && election.succeeded()) {
             firstLeaderNanos = atNanos;

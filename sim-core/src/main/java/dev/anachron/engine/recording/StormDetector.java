@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * be replayed.
  */
 public final class StormDetector {
-    /** The rate of events that needs no explanation. A node that never rests handles 50,000 inputs per second by default. */
+    /**
+     * The rate of events that needs no explanation. A node that never rests handles 50,000 inputs
+     * per second by default.
+     */
     private static final int ALLOWED_PER_SECOND = 20_000;
 
     /** Shorter bursts are common, and are not sampled. */
@@ -136,7 +139,10 @@ public final class StormDetector {
         }
     }
 
-    /** An answer explains the node's work since the request, and a few rounds in which each node tells all others. */
+    /**
+     * An answer explains the node's work since the request, and a few rounds in which each node
+     * tells all others.
+     */
     private void answered(Activity node) {
         node.timers.allow(Math.min(MAX_PER_ANSWER, node.timersForAnswer));
         messages.allow(nodes * (4L * nodes + Math.min(MAX_PER_ANSWER, node.messagesForAnswer)));
@@ -170,7 +176,10 @@ public final class StormDetector {
         }
     }
 
-    /** Nodes may pass on each earlier request, and agree again on the recent ones, as after a change of views in PBFT. */
+    /**
+     * Nodes may pass on each earlier request, and agree again on the recent ones, as after a change
+     * of views in PBFT.
+     */
     private long messagesToCatchUp() {
         return 4L * nodes * requests + 2L * nodes * nodes * Math.min(requests + 2, RECENT_REQUESTS);
     }

@@ -17,9 +17,10 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Sends lost packets again, as TCP does. The sender notices a loss when a later message is acknowledged (fast retransmit: RFC 5681,
- * section 3.2; one such message is enough with RFC 8985 and Linux's tcp_rack_detect_loss), or else at a timeout. There is no
- * congestion window, and acknowledgements are never lost.
+ * Sends lost packets again, as TCP does. The sender notices a loss when a later message is
+ * acknowledged (fast retransmit: RFC 5681, section 3.2; one such message is enough with RFC 8985
+ * and Linux's tcp_rack_detect_loss), or else at a timeout. There is no congestion window, and
+ * acknowledgements are never lost.
  */
 final class Retransmissions {
     /** Linux gives up after this many timeouts (ip-sysctl, tcp_retries2). */
@@ -37,11 +38,17 @@ final class Retransmissions {
     private final Map<Link, Gap> gaps = new LinkedHashMap<>();
     private long nextNumber;
 
-    /** A message that is {@code missing} because of this loss, or waits behind it. Copies of a message share the id, but each has its own number. */
+    /**
+     * A message that is {@code missing} because of this loss, or waits behind it. Copies of a
+     * message share the id, but each has its own number.
+     */
     private record Segment(
             long id, long number, Flight flight, boolean missing, Drop loss, int fault) {}
 
-    /** A link whose first undelivered message is missing, with the losses and timeouts since a message last got through. */
+    /**
+     * A link whose first undelivered message is missing, with the losses and timeouts since a
+     * message last got through.
+     */
     private static final class Gap {
         final TreeSet<Segment> undelivered = new TreeSet<>(
                 Comparator.comparingLong(Segment::id).thenComparingLong(Segment::number));
@@ -80,7 +87,10 @@ final class Retransmissions {
         return true;
     }
 
-    /** Takes a message that has passed all rules; true if it must wait at the receiver for an earlier one. */
+    /**
+     * Takes a message that has passed all rules; true if it must wait at the receiver for an
+     * earlier one.
+     */
     boolean holdsBack(Flight flight) {
         Gap gap = missesNothing() ? null : gaps.get(link(flight));
         if (gap == null || gap.undelivered.isEmpty()) {
@@ -144,7 +154,9 @@ final class Retransmissions {
         return SimTime.plus(flight.nanos(), links.topology().latency(back).typicalNanos());
     }
 
-    /** The requests of an open client share one link, as those of a driver that multiplexes them. */
+    /**
+     * The requests of an open client share one link, as those of a driver that multiplexes them.
+     */
     private static Link link(Flight flight) {
         return new Link(flight.envelope().from().owner(), flight.envelope().to().owner());
     }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the receiver and the link of a message for the transport. Each route is made only once, since its link remembers the last arrival. */
+/**
+ * Finds the receiver and the link of a message for the transport. Each route is made only once,
+ * since its link remembers the last arrival.
+ */
 final class Routes {
     private final Network network;
     private final Processes processes;
@@ -24,7 +27,10 @@ final class Routes {
     /** Routes are kept by the index of the sender, and by the receiver. */
     private final List<Map<NodeId, Route>> routes = new ArrayList<>();
 
-    /** Caches routes by a hash of sender and receiver, since every message needs a route. The length must be a power of two. */
+    /**
+     * Caches routes by a hash of sender and receiver, since every message needs a route. The length
+     * must be a power of two.
+     */
     private final @Nullable Route[] recent = new Route[1024];
 
     /** @param sender the index of {@code from} */
@@ -44,7 +50,10 @@ final class Routes {
         return routesOf(from).containsKey(to);
     }
 
-    /** When the last message sent so far on this route arrives; {@code Long.MIN_VALUE} if none was sent. */
+    /**
+     * When the last message sent so far on this route arrives; {@code Long.MIN_VALUE} if none was
+     * sent.
+     */
     long latestArrivalNanos(SimProcess from, NodeId to) {
         Route route = routesOf(from).get(to);
         return route == null ? Long.MIN_VALUE : route.link.latestArrivalNanos();

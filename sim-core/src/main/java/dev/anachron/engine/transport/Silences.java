@@ -69,13 +69,19 @@ record Silences(Network network, Processes processes, EventLoop loop) {
         faults.addAll(network.cutters(from, to));
     }
 
-    /** Whether the listener got a TCP reset from a crashed node. The reset is lost if the link was cut before the crash. */
+    /**
+     * Whether the listener got a TCP reset from a crashed node. The reset is lost if the link was
+     * cut before the crash.
+     */
     private boolean hasReset(NodeId node, NodeId listener) {
         LifeCycle life = processes.get(node).life;
         return life.refusesConnections && life.stoppedNanos() < network.cutNanos(node, listener);
     }
 
-    /** For each node whose direct link is broken, finds the path through other nodes that broke last, and stores that time in {@code brokenNanos}. */
+    /**
+     * For each node whose direct link is broken, finds the path through other nodes that broke
+     * last, and stores that time in {@code brokenNanos}.
+     */
     private void findDetours(List<NodeId> nodes, long[] brokenNanos, List<Integer> cutOff) {
         boolean changed = true;
         while (changed) {
@@ -93,7 +99,10 @@ record Silences(Network network, Processes processes, EventLoop loop) {
         }
     }
 
-    /** When {@code to} stopped or the link was cut in either direction, since gossip needs both; {@code NEVER} if the link works. */
+    /**
+     * When {@code to} stopped or the link was cut in either direction, since gossip needs both;
+     * {@code NEVER} if the link works.
+     */
     private long brokenNanos(NodeId from, NodeId to) {
         return from.equals(to)
                 ? SimTime.NEVER

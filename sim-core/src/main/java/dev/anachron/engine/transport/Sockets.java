@@ -9,7 +9,10 @@ import dev.anachron.engine.process.SimProcess;
 import dev.anachron.engine.recording.Disturbances;
 import dev.anachron.spi.Message;
 
-/** Tells clients what their TCP connections would show: that a message was lost, that a server crashed, or that a request is still on its way. */
+/**
+ * Tells clients what their TCP connections would show: that a message was lost, that a server
+ * crashed, or that a request is still on its way.
+ */
 public final class Sockets implements Tcp {
     private final Routes routes;
     private final Processes processes;
@@ -23,7 +26,10 @@ public final class Sockets implements Tcp {
         this.disturbances = disturbances;
     }
 
-    /** Reports a lost or altered message: to the client that sent or awaited it, or else as a disturbance within the cluster. */
+    /**
+     * Reports a lost or altered message: to the client that sent or awaited it, or else as a
+     * disturbance within the cluster.
+     */
     void lost(NodeId from, NodeId to, Message message) {
         SimProcess sender = processes.get(from);
         SimProcess receiver = processes.get(to);

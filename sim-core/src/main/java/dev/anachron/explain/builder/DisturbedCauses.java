@@ -21,14 +21,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Adds to a story the unusual messages that led to its decisive events: messages of an old epoch, and messages that a fault delayed or altered. */
+/**
+ * Adds to a story the unusual messages that led to its decisive events: messages of an old epoch,
+ * and messages that a fault delayed or altered.
+ */
 record DisturbedCauses(StoryBuilder story) {
     private static final int MESSAGES_AT_MOST = 3;
 
-    /** How many causes of an event are examined: the request, its answer, and one exchange between nodes. */
+    /**
+     * How many causes of an event are examined: the request, its answer, and one exchange between
+     * nodes.
+     */
     private static final int NEAR_CAUSES = 4;
 
-    /** Tells at most one unusual message for each decisive event, and the message that overtook it at a woken node. */
+    /**
+     * Tells at most one unusual message for each decisive event, and the message that overtook it
+     * at a woken node.
+     */
     void tell(List<TraceEvent> decisive) {
         Set<Claim> found = new LinkedHashSet<>();
         for (List<Link> links :
@@ -52,7 +61,10 @@ record DisturbedCauses(StoryBuilder story) {
                 .forEach(story::add);
     }
 
-    /** The claim that a message came from an earlier epoch than its receiver's. A message names its epoch with the protocol's word, such as "term". */
+    /**
+     * The claim that a message came from an earlier epoch than its receiver's. A message names its
+     * epoch with the protocol's word, such as "term".
+     */
     private Optional<Claim> outdated(Link link) {
         if (!(link.input() instanceof Delivered message)) {
             return Optional.empty();
@@ -68,7 +80,10 @@ record DisturbedCauses(StoryBuilder story) {
                 : Optional.empty();
     }
 
-    /** The claim that a fault affected a message, or that a woken node handled the message before another that had waited. */
+    /**
+     * The claim that a fault affected a message, or that a woken node handled the message before
+     * another that had waited.
+     */
     private Optional<Claim> disturbed(Link link) {
         Sent sent = link.sent();
         if (sent == null || !(link.input() instanceof Delivered message)) {

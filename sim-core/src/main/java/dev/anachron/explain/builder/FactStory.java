@@ -201,7 +201,10 @@ public final class FactStory {
                 .orElseGet(() -> lostEntries.of(Contents.entry(older), last.atNanos(), false));
     }
 
-    /** The steps by which a node stored and then kept a conflicting entry. {@code before} is 0 for the fact's own entry, 1 for the previous one. */
+    /**
+     * The steps by which a node stored and then kept a conflicting entry. {@code before} is 0 for
+     * the fact's own entry, 1 for the previous one.
+     */
     private Optional<List<Claim>> stepsForKept(Noted noted, int before) {
         return Optional.ofNullable(facts.before(noted, noted.node())
                         .entry(Contents.entry(noted).entry().position() - before))

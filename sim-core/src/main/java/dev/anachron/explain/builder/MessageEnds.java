@@ -33,7 +33,10 @@ import org.jspecify.annotations.Nullable;
  * passes each trace event to {@link #take}, and then reads {@link #ends}.
  */
 public final class MessageEnds {
-    /** A message counts as late from this latency on, since shorter latencies are usual between regions. */
+    /**
+     * A message counts as late from this latency on, since shorter latencies are usual between
+     * regions.
+     */
     private static final long LONG_NANOS = 100 * SimTime.MILLI;
 
     private final StoryBuilder story;
@@ -56,13 +59,19 @@ public final class MessageEnds {
         underWay.put(sent.id(), sent);
     }
 
-    /** Follows a message, but does not count it merely because it was still on its way when it was needed. */
+    /**
+     * Follows a message, but does not count it merely because it was still on its way when it was
+     * needed.
+     */
     public void followIfDisturbed(Sent sent) {
         follow(sent);
         notAwaited.add(sent.id());
     }
 
-    /** Reads the trace, follows the wanted messages, and tells the most frequent ends that faults caused. */
+    /**
+     * Reads the trace, follows the wanted messages, and tells the most frequent ends that faults
+     * caused.
+     */
     public void tellEndsByFaults(Predicate<Sent> wanted, int atMost) {
         for (TraceEvent event : story.trace().events()) {
             if (isOver(event)) {
@@ -81,7 +90,10 @@ public final class MessageEnds {
         return next.atNanos() > untilNanos && underWay.isEmpty();
     }
 
-    /** Takes the next event of the trace; returns the send of a followed message that its receiver handles in time. */
+    /**
+     * Takes the next event of the trace; returns the send of a followed message that its receiver
+     * handles in time.
+     */
     public @Nullable Sent take(TraceEvent event) {
         if (!underWay.isEmpty()) {
             paths.take(event);
@@ -97,7 +109,10 @@ public final class MessageEnds {
         return null;
     }
 
-    /** Counts the end of a message that was not dropped, if that end is unusual. {@code delivery} is null if the run ended first. */
+    /**
+     * Counts the end of a message that was not dropped, if that end is unusual. {@code delivery} is
+     * null if the run ended first.
+     */
     private void classify(
             Sent sent, @Nullable Disturbance disturbance, @Nullable Delivered delivery) {
         long arrivedNanos = delivery == null ? SimTime.NEVER : delivery.arrivedNanos();
@@ -122,7 +137,10 @@ public final class MessageEnds {
         }
     }
 
-    /** Why a message waited at its receiver; null if the longest part of the message's time went to its link. */
+    /**
+     * Why a message waited at its receiver; null if the longest part of the message's time went to
+     * its link.
+     */
     private @Nullable End waitAtReceiver(Sent sent, Delivered delivery) {
         return switch (paths.before(delivery, sent.atNanos()).getFirst().kind()) {
             case DISK_QUEUE -> End.BEHIND_DISK;
@@ -166,7 +184,10 @@ public final class MessageEnds {
                 : Purpose.OTHER;
     }
 
-    /** The ends, after the whole trace: first those that a fault caused, then the most frequent ones. */
+    /**
+     * The ends, after the whole trace: first those that a fault caused, then the most frequent
+     * ones.
+     */
     public List<Path.Messages> ends() {
         underWay.forEach((id, sent) ->
                 classify(sent, story.trace().aftermath().underWay().get(id), null));

@@ -8,7 +8,10 @@ import dev.anachron.explain.EventClaim;
 import java.util.Comparator;
 import java.util.List;
 
-/** Finds the fault steps to drop from a story about a consensus decision. A run may have dozens of faults; only the seven most important steps stay. */
+/**
+ * Finds the fault steps to drop from a story about a consensus decision. A run may have dozens of
+ * faults; only the seven most important steps stay.
+ */
 final class MinorFaults {
     private static final int STEPS_KEPT = 7;
 
@@ -28,7 +31,10 @@ final class MinorFaults {
                 .toList();
     }
 
-    /** The importance of a step, the lowest first: what damaged disks or stopped the deciding nodes, then the beginnings of faults, then their ends. */
+    /**
+     * The importance of a step, the lowest first: what damaged disks or stopped the deciding nodes,
+     * then the beginnings of faults, then their ends.
+     */
     private static int rank(Claim step, Claims story) {
         if (step instanceof EventClaim.Fault fault) {
             return !fault.event().began() ? 3 : fault.event().description().lies() ? 0 : 2;

@@ -21,7 +21,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts the steps of a story by time. Steps of the same instant follow the order of the trace, so that a cause comes before its effects. */
+/**
+ * Sorts the steps of a story by time. Steps of the same instant follow the order of the trace, so
+ * that a cause comes before its effects.
+ */
 final class StepOrder {
     private StepOrder() {}
 
@@ -41,7 +44,10 @@ final class StepOrder {
         }
     }
 
-    /** For steps that share an instant, their places in the trace. Facts and deliveries get even places, other events the odd ones between. */
+    /**
+     * For steps that share an instant, their places in the trace. Facts and deliveries get even
+     * places, other events the odd ones between.
+     */
     private static Map<Claim, Long> places(List<Claim> steps, Events events) {
         SortedMap<Long, List<Claim>> tied = steps.stream()
                 .filter(step -> event(step) != null)
@@ -79,7 +85,10 @@ final class StepOrder {
                 : event.equals(ofStep);
     }
 
-    /** The order within an instant: faults, changes of processes, disturbed messages, decisions, and the rest. */
+    /**
+     * The order within an instant: faults, changes of processes, disturbed messages, decisions, and
+     * the rest.
+     */
     private static int rank(Claim claim) {
         return switch (claim) {
             case EventClaim.Fault _, EventClaim.Clock _ -> 0;

@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the steps of a story, and ends every story in the same way: it adds what {@link WrongDecisions}, {@link DisturbedCauses}
- * and {@link StoryFaults} find, and puts all steps in the order of time.
+ * Collects the steps of a story, and ends every story in the same way: it adds what
+ * {@link WrongDecisions}, {@link DisturbedCauses} and {@link StoryFaults} find, and puts all steps
+ * in the order of time.
  */
 public final class StoryBuilder {
     private static final int FACTS_AT_MOST = 3;
@@ -81,7 +82,9 @@ public final class StoryBuilder {
         return latest;
     }
 
-    /** Marks an event as decisive, so that {@link #end} adds the unusual messages that led to it. */
+    /**
+     * Marks an event as decisive, so that {@link #end} adds the unusual messages that led to it.
+     */
     public void goBackFrom(TraceEvent event) {
         decisive.add(event);
     }
@@ -93,7 +96,9 @@ public final class StoryBuilder {
 
     /** The nodes that the story is about. A story about transactions covers all shards. */
     public List<NodeId> nodes() {
-        return trace().shards().all().stream().flatMap(shard -> shard.nodes().stream()).toList();
+        return trace().shards().all().stream()
+                .flatMap(shard -> shard.nodes().stream())
+                .toList();
     }
 
     /** The operations that changed an object and succeeded, in the order of the history. */

@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the faults that a story tells, and makes their steps. A strike is one occurrence of a fault, from its start to its healing. */
+/**
+ * Chooses the faults that a story tells, and makes their steps. A strike is one occurrence of a
+ * fault, from its start to its healing.
+ */
 public final class StoryFaults {
     /** Of the strikes that no step names, only the latest are told. */
     private static final int STRIKES_AT_MOST = 6;
@@ -47,7 +50,10 @@ public final class StoryFaults {
         return startsByNumber.get(fault);
     }
 
-    /** The strikes that lasted into an interval. Damaged data and a clock that was moved outlast their faults. */
+    /**
+     * The strikes that lasted into an interval. Damaged data and a clock that was moved outlast
+     * their faults.
+     */
     public List<Span<FaultChanged>> strikes(long sinceNanos, long untilNanos) {
         return part.timeline().faults().stream()
                 .filter(strike -> strike.fromNanos() <= untilNanos
@@ -83,8 +89,8 @@ public final class StoryFaults {
     }
 
     /**
-     * The steps for the strikes that lasted into the time of a story, or else for the last strike before it, and for every strike
-     * that a step of the story names.
+     * The steps for the strikes that lasted into the time of a story, or else for the last strike
+     * before it, and for every strike that a step of the story names.
      */
     List<Claim> steps(long sinceNanos, long untilNanos, Claims story) {
         List<Span<FaultChanged>> lasting = strikes(sinceNanos, untilNanos);
@@ -109,7 +115,10 @@ public final class StoryFaults {
                         && restart.fault() == strike.fault());
     }
 
-    /** The steps of one strike: its start, its end, and its crashes and pauses. A told end replaces those, except for a fault of a disk. */
+    /**
+     * The steps of one strike: its start, its end, and its crashes and pauses. A told end replaces
+     * those, except for a fault of a disk.
+     */
     private List<Claim> stepsOf(Span<FaultChanged> strike, long untilNanos) {
         List<Claim> steps = new ArrayList<>();
         boolean startTold = hasSentence(strike.began());

@@ -66,7 +66,10 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
                 .findFirst();
     }
 
-    /** The claim that another request of the story was handled before this message, although it had arrived later. */
+    /**
+     * The claim that another request of the story was handled before this message, although it had
+     * arrived later.
+     */
     Optional<EventClaim.Disturbed> overtaker() {
         return waited.stream()
                 .takeWhile(delivered -> !delivered.equals(message))

@@ -21,7 +21,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the story steps by which one instance of Paxos or PBFT got two different values: the wrong proposal, and the quorum behind each value. */
+/**
+ * Finds the story steps by which one instance of Paxos or PBFT got two different values: the wrong
+ * proposal, and the quorum behind each value.
+ */
 public final class BallotSteps {
     private final NodeFacts facts;
 
@@ -49,7 +52,10 @@ public final class BallotSteps {
         return notes.stream().filter(noted -> noted.fact() instanceof Fact.Accepted);
     }
 
-    /** The steps that explain a decided value and its first rival, which was decided too, or accepted later; empty if there is no rival. */
+    /**
+     * The steps that explain a decided value and its first rival, which was decided too, or
+     * accepted later; empty if there is no rival.
+     */
     List<Claim> ofValue(Described decided) {
         long ballot = outcome(decided).map(this::quorum).map(Quorum::ballot).orElse(0L);
         return events.stream()
@@ -94,7 +100,10 @@ public final class BallotSteps {
         return steps;
     }
 
-    /** Finds an old reply, to a request from before the ballot, that the deciding node counted in place of a missing acceptor. */
+    /**
+     * Finds an old reply, to a request from before the ballot, that the deciding node counted in
+     * place of a missing acceptor.
+     */
     private Optional<ConsensusClaim.Miscounted> miscounted(Quorum quorum) {
         Noted decision = quorum.noted();
         return acceptances(events)
@@ -112,12 +121,18 @@ public final class BallotSteps {
 
     /** The first decision for a value, or else its last acceptance. */
     private Optional<Noted> outcome(Described value) {
-        List<Noted> ofValue = events.stream().filter(noted -> value(noted).equals(value)).toList();
-        return ofValue.stream().filter(noted -> noted.fact() instanceof Fact.Chosen).findFirst()
+        List<Noted> ofValue =
+                events.stream().filter(noted -> value(noted).equals(value)).toList();
+        return ofValue.stream()
+                .filter(noted -> noted.fact() instanceof Fact.Chosen)
+                .findFirst()
                 .or(() -> ofValue.stream().reduce((_, later) -> later));
     }
 
-    /** The nodes that had accepted the decided value, in its first ballot with a majority, or else in the ballot with most acceptors. */
+    /**
+     * The nodes that had accepted the decided value, in its first ballot with a majority, or else
+     * in the ballot with most acceptors.
+     */
     public Quorum quorum(Noted decision) {
         SortedMap<Long, SortedSet<NodeId>> byBallot = new TreeMap<>();
         acceptances(events.subList(0, events.indexOf(decision) + 1))

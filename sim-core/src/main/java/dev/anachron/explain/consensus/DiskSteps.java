@@ -22,9 +22,15 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Explains how a node lost an acknowledged entry in a crash: it had never saved the entry, or a fault destroyed the saved data. */
+/**
+ * Explains how a node lost an acknowledged entry in a crash: it had never saved the entry, or a
+ * fault destroyed the saved data.
+ */
 public record DiskSteps(NodeFacts facts) {
-    /** The claim that a node lost an entry in a crash; empty if it had not acknowledged the entry, or if the trace does not show what it saved. */
+    /**
+     * The claim that a node lost an entry in a crash; empty if it had not acknowledged the entry,
+     * or if the trace does not show what it saved.
+     */
     Optional<Forgot> forgot(Noted stored, long crashNanos) {
         Trace trace = facts.part().trace();
         if (!isAcknowledged(stored, crashNanos)
@@ -58,7 +64,10 @@ public record DiskSteps(NodeFacts facts) {
                 : Optional.of(new Forgot(stored.atNanos(), stored, false, crashNanos, null));
     }
 
-    /** The fault that took saved data from a node; null unless exactly one faulty disk or lost buffer can have done so. */
+    /**
+     * The fault that took saved data from a node; null unless exactly one faulty disk or lost
+     * buffer can have done so.
+     */
     private @Nullable FaultChanged faultThatLostData(NodeId node, long crashNanos) {
         ClusterTimeline timeline = facts.part().timeline();
         List<FaultChanged> suspects = timeline.crashes(node, crashNanos)

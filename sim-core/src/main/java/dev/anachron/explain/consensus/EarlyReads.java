@@ -10,7 +10,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Optional;
 
-/** Explains a stale read from a leader's own state: the leader was deposed without knowing it, or was too new to know all commits. */
+/**
+ * Explains a stale read from a leader's own state: the leader was deposed without knowing it, or
+ * was too new to know all commits.
+ */
 public record EarlyReads(NodeFacts facts) {
     /**
      * The claim that a deposed leader confirmed its role with an old reply, or that a new leader

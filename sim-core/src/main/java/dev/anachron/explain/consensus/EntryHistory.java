@@ -22,7 +22,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Replays a run to collect the history of one log entry for a story: its commit, the nodes that lost it, and the later leaders without it. */
+/**
+ * Replays a run to collect the history of one log entry for a story: its commit, the nodes that
+ * lost it, and the later leaders without it.
+ */
 final class EntryHistory implements ClusterTimeline.Observer {
     private final Fact.Append entry;
     private final EntryPresence presence;
@@ -33,7 +36,10 @@ final class EntryHistory implements ClusterTimeline.Observer {
 
     private final Map<NodeId, Long> crashNanos = new TreeMap<>();
 
-    /** Nodes that have started without the entry. Their loss is certain only at their next fact, which may come much later. */
+    /**
+     * Nodes that have started without the entry. Their loss is certain only at their next fact,
+     * which may come much later.
+     */
     private final Set<NodeId> startedWithout = new TreeSet<>();
 
     private final List<Noted> electedWithout = new ArrayList<>();
@@ -64,7 +70,9 @@ final class EntryHistory implements ClusterTimeline.Observer {
     /** The first leader without the entry in an epoch after its commit. */
     Optional<Noted> successor() {
         long epoch = commit == null ? entry.entry().epoch() : commit.epoch();
-        return electedWithout.stream().filter(noted -> NodeFacts.epoch(noted) > epoch).findFirst();
+        return electedWithout.stream()
+                .filter(noted -> NodeFacts.epoch(noted) > epoch)
+                .findFirst();
     }
 
     @Override
@@ -141,6 +149,8 @@ final class EntryHistory implements ClusterTimeline.Observer {
     }
 
     List<NodeId> holders() {
-        return holders.keySet().stream().filter(node -> !startedWithout.contains(node)).toList();
+        return holders.keySet().stream()
+                .filter(node -> !startedWithout.contains(node))
+                .toList();
     }
 }

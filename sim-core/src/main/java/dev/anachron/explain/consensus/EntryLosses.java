@@ -16,12 +16,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds how one node lost an entry that it had to keep: it forgot the entry in a crash, or removed it without a good reason. */
+/**
+ * Finds how one node lost an entry that it had to keep: it forgot the entry in a crash, or removed
+ * it without a good reason.
+ */
 public record EntryLosses(NodeFacts facts) {
     /** How many losses of one entry are examined. Each costs passes over the trace. */
     private static final int LOSSES_AT_MOST = 5;
 
-    /** The first unjustified loss before the next leader's election. If the voters are known, only crashes of that leader or its voters count. */
+    /**
+     * The first unjustified loss before the next leader's election. If the voters are known, only
+     * crashes of that leader or its voters count.
+     */
     Optional<Claim> beforeElection(
             Fact.Append entry, EntryHistory history, Optional<Noted> successor) {
         long untilNanos = successor.map(Noted::atNanos).orElse(SimTime.NEVER);
@@ -41,8 +47,9 @@ public record EntryLosses(NodeFacts facts) {
     }
 
     /**
-     * The loss of an earlier entry with the same index and epoch, and then the storing of this entry. For example, a leader
-     * forgets entry 7 in a crash and gives that number to a new entry, and followers take the two for the same.
+     * The loss of an earlier entry with the same index and epoch, and then the storing of this
+     * entry. For example, a leader forgets entry 7 in a crash and gives that number to a new entry,
+     * and followers take the two for the same.
      */
     List<Claim> ofReusedNumber(Fact.Append entry, long untilNanos) {
         return facts
@@ -71,7 +78,10 @@ public record EntryLosses(NodeFacts facts) {
                 .flatMap(noted -> lastingLoss(node, Contents.entry(noted), untilNanos));
     }
 
-    /** The claim that a node removed its last entry without a good reason; empty if the removal was justified. */
+    /**
+     * The claim that a node removed its last entry without a good reason; empty if the removal was
+     * justified.
+     */
     public Optional<Claim> ofRemoval(Noted truncation) {
         LogState log = facts.before(truncation, truncation.node());
         return Optional.ofNullable(log.entry(log.lastIndex()))
@@ -82,7 +92,9 @@ public record EntryLosses(NodeFacts facts) {
                                 .flatMap(loss -> claimIfWrong(entry, loss)));
     }
 
-    /** A node's last loss of an entry, if the node never got the entry back and the loss was wrong. */
+    /**
+     * A node's last loss of an entry, if the node never got the entry back and the loss was wrong.
+     */
     private Optional<Claim> lastingLoss(NodeId node, Fact.Append entry, long untilNanos) {
         EntryHistory history = new EntryHistory(entry, facts.part(), untilNanos);
         return history.losses.stream()
@@ -93,8 +105,9 @@ public record EntryLosses(NodeFacts facts) {
     }
 
     /**
-     * The claim that a loss was wrong; empty if it was justified. A removal is wrong if an outdated message or the node's own
-     * snapshot caused it, or if the sender had the entry too, unless the same handler stored the entry again.
+     * The claim that a loss was wrong; empty if it was justified. A removal is wrong if an outdated
+     * message or the node's own snapshot caused it, or if the sender had the entry too, unless the
+     * same handler stored the entry again.
      */
     private Optional<Claim> claimIfWrong(Fact.Append entry, EntryHistory.Loss loss) {
         Noted removal = loss.by();

@@ -14,9 +14,15 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Optional;
 
-/** Finds the mistakes of one node with its log: it kept a conflicting entry, stored one at the wrong index, or executed one out of turn or twice. */
+/**
+ * Finds the mistakes of one node with its log: it kept a conflicting entry, stored one at the wrong
+ * index, or executed one out of turn or twice.
+ */
 public record LogSteps(NodeFacts facts) {
-    /** The claim that a follower relied on an entry which the sender of its message did not have; empty if it did not. */
+    /**
+     * The claim that a follower relied on an entry which the sender of its message did not have;
+     * empty if it did not.
+     */
     public Optional<KeptConflictingEntry> keptConflicting(Noted noted, Fact.Append entry) {
         LogState log = facts.before(noted, noted.node());
         long index = entry.entry().position();
@@ -31,7 +37,10 @@ public record LogSteps(NodeFacts facts) {
                 .map(message -> new KeptConflictingEntry(noted.atNanos(), noted, entry, message));
     }
 
-    /** The claim that a node stored an entry at {@code index} although the message had given it another index. Facts after {@code until} are ignored. */
+    /**
+     * The claim that a node stored an entry at {@code index} although the message had given it
+     * another index. Facts after {@code until} are ignored.
+     */
     public Optional<Misplaced> misplaced(Noted until, long index) {
         return facts.upTo(until)
                 .filter(noted -> noted.node().equals(until.node())
@@ -49,7 +58,10 @@ public record LogSteps(NodeFacts facts) {
                 }));
     }
 
-    /** The claim that a node executed another entry than the next, or installed a snapshot older than its state. */
+    /**
+     * The claim that a node executed another entry than the next, or installed a snapshot older
+     * than its state.
+     */
     public Optional<OutOfOrder> outOfOrder(Noted noted) {
         long applied = facts.before(noted, noted.node()).lastInState();
         boolean wrong = noted.fact() instanceof Fact.Apply apply
@@ -61,7 +73,10 @@ public record LogSteps(NodeFacts facts) {
                 : Optional.empty();
     }
 
-    /** The claim that a node executed a request again, although it had installed a snapshot that included the request. */
+    /**
+     * The claim that a node executed a request again, although it had installed a snapshot that
+     * included the request.
+     */
     public Optional<Restored> repeatedAfterSnapshot(Noted again) {
         if (!(again.fact() instanceof Fact.Apply apply)
                 || !apply.effective()

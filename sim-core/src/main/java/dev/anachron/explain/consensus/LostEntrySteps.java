@@ -18,12 +18,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the story steps that explain why a cluster lost a log entry: one node lost it, an election was wrong, or the commit was wrong. */
+/**
+ * Finds the story steps that explain why a cluster lost a log entry: one node lost it, an election
+ * was wrong, or the commit was wrong.
+ */
 public record LostEntrySteps(NodeFacts facts) {
     /**
-     * Why an entry did not last, followed by its commit and the election of a leader without it; empty if no decision stands out.
+     * Why an entry did not last, followed by its commit and the election of a leader without it;
+     * empty if no decision stands out.
      *
-     * @param holdersTold whether the story says already how few nodes had the entry, so that the commit and the election may add nothing
+     * @param holdersTold whether the story says already how few nodes had the entry, so that the
+     *     commit and the election may add nothing
      */
     public List<Claim> of(Fact.Append entry, long untilNanos, boolean holdersTold) {
         EntryHistory history = new EntryHistory(entry, facts.part(), untilNanos);
@@ -76,7 +81,10 @@ public record LostEntrySteps(NodeFacts facts) {
         return steps;
     }
 
-    /** Whether a majority had committed the entry, and a minority with known voters then elected a leader without it. */
+    /**
+     * Whether a majority had committed the entry, and a minority with known voters then elected a
+     * leader without it.
+     */
     private static boolean minorityOverruledMajority(
             @Nullable Committed commit, Optional<Elected> elected) {
         return commit != null
@@ -86,7 +94,10 @@ public record LostEntrySteps(NodeFacts facts) {
                         .isPresent();
     }
 
-    /** The claim that a node with the entry voted for an older log, or else that the leader was appointed although a voter had a newer log. */
+    /**
+     * The claim that a node with the entry voted for an older log, or else that the leader was
+     * appointed although a voter had a newer log.
+     */
     private Optional<Claim> wrongChoice(Noted election, EntryHistory history) {
         VoteSteps voting = new VoteSteps(facts);
         return voting.votes(election).stream()

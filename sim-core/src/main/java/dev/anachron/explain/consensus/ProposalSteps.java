@@ -35,7 +35,10 @@ public record ProposalSteps(NodeFacts facts) {
      */
     private record Proposal(Sent sent, TraceEvent began) {}
 
-    /** The proposal behind an acceptance; empty if the value was altered on its way, or if messages do not describe their values. */
+    /**
+     * The proposal behind an acceptance; empty if the value was altered on its way, or if messages
+     * do not describe their values.
+     */
     private Optional<Proposal> proposal(Noted accepted) {
         Fact.Append entry = Contents.entry(accepted);
         long id = facts.trigger(accepted).map(Delivered::id).orElse(-1L);
@@ -43,7 +46,8 @@ public record ProposalSteps(NodeFacts facts) {
                 .filter(sent -> (sent.id() == id || sent.cause() == accepted.cause())
                         && new Contents(sent.message()).has(entry))
                 .toList();
-        Optional<Sent> sentByAcceptor = withValue.stream().filter(sent -> sent.id() != id).findFirst();
+        Optional<Sent> sentByAcceptor =
+                withValue.stream().filter(sent -> sent.id() != id).findFirst();
         // A promise may have the value, too, but only a proposal goes to several nodes.
         return sentByAcceptor
                 .filter(sent -> proposingRole(sent, accepted).isPresent())
@@ -62,7 +66,10 @@ public record ProposalSteps(NodeFacts facts) {
                         && sent.message().type().equals(message.message().type()));
     }
 
-    /** The role that let the sender propose: leader, or the second role in this ballot, which a node notes when the first phase has ended. */
+    /**
+     * The role that let the sender propose: leader, or the second role in this ballot, which a node
+     * notes when the first phase has ended.
+     */
     private Optional<Noted> proposingRole(Sent sent, Noted accepted) {
         List<Noted> roles = roles(BallotSteps.ballot(accepted), sent.atNanos())
                 .filter(noted -> noted.node().equals(sent.from()))
@@ -93,7 +100,9 @@ public record ProposalSteps(NodeFacts facts) {
                 steps.add(proposed(proposal, accepted, round(replies(proposal), accepted)));
             });
         }
-        List<Noted> proposerRoles = roles.stream().filter(role -> proposers.size() == 2 && proposers.contains(role.node())).toList();
+        List<Noted> proposerRoles = roles.stream()
+                .filter(role -> proposers.size() == 2 && proposers.contains(role.node()))
+                .toList();
         proposerRoles.stream()
                 .map(role -> sameBallot(proposerRoles.get(0), role))
                 .filter(same -> proposers.get(0).equals(proposers.get(1))
@@ -118,8 +127,9 @@ public record ProposalSteps(NodeFacts facts) {
      * @param kept the acceptances of the value that the ballot had to keep
      */
     List<Claim> ofHigherBallot(List<Noted> kept, Noted rival) {
-        List<Noted> lower =
-                kept.stream().filter(noted -> BallotSteps.ballot(noted) < BallotSteps.ballot(rival)).toList();
+        List<Noted> lower = kept.stream()
+                .filter(noted -> BallotSteps.ballot(noted) < BallotSteps.ballot(rival))
+                .toList();
         return proposal(rival)
                 .map(proposal -> ofHigherBallot(lower, rival, proposal))
                 .orElse(List.of());
@@ -146,7 +156,9 @@ public record ProposalSteps(NodeFacts facts) {
             steps.addAll(ofPromises(promises, kept, ballot));
         }
         if (steps.isEmpty()) {
-            kept.stream().filter(noted -> noted.node().equals(proposal.sent().from())).findFirst()
+            kept.stream()
+                    .filter(noted -> noted.node().equals(proposal.sent().from()))
+                    .findFirst()
                     .flatMap(accepted -> accepted.cause() > rival.cause()
                             ? Optional.of(brokePromise(
                                     accepted, ballot, proposal.sent().atNanos()))
@@ -157,12 +169,19 @@ public record ProposalSteps(NodeFacts facts) {
         return steps;
     }
 
-    /** The steps of a node that both accepted the first value and promised the new ballot: it reported the value, omitted it, or broke its promise. */
+    /**
+     * The steps of a node that both accepted the first value and promised the new ballot: it
+     * reported the value, omitted it, or broke its promise.
+     */
     private List<Claim> ofPromises(List<Replies.Reply> promises, List<Noted> kept, long ballot) {
         List<Claim> steps = new ArrayList<>();
         for (Replies.Reply reply : promises) {
-            List<Noted> ofSender = kept.stream().filter(noted -> noted.node().equals(reply.from())).toList();
-            Noted accepted = ofSender.stream().filter(noted -> noted.cause() < reply.sent().cause()).reduce((_, later) -> later)
+            List<Noted> ofSender = kept.stream()
+                    .filter(noted -> noted.node().equals(reply.from()))
+                    .toList();
+            Noted accepted = ofSender.stream()
+                    .filter(noted -> noted.cause() < reply.sent().cause())
+                    .reduce((_, later) -> later)
                     .orElse(null);
             Delivered message = reply.message();
             if (accepted != null && new Contents(message.message()).has(Contents.entry(accepted))) {

@@ -16,11 +16,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds the votes that had reached a leader when it was elected. A vote that was lost or came later elected no one. */
+/**
+ * Finds the votes that had reached a leader when it was elected. A vote that was lost or came later
+ * elected no one.
+ */
 final class ReceivedVotes {
     private final Noted election;
     private final List<Noted> castVotes = new ArrayList<>();
-    /** By voter, the type of its first message to the candidate after its vote. Messages of that type are taken to carry the vote. */
+    /**
+     * By voter, the type of its first message to the candidate after its vote. Messages of that
+     * type are taken to carry the vote.
+     */
     private final Map<NodeId, String> voteTypes = new TreeMap<>();
 
     private final Set<Long> voteMessageIds = new TreeSet<>();
@@ -34,7 +40,9 @@ final class ReceivedVotes {
         trace.events().stream()
                 .takeWhile(event -> event.atNanos() <= election.atNanos())
                 .forEach(this::take);
-        return castVotes.stream().filter(vote -> heardVoters.contains(vote.node())).toList();
+        return castVotes.stream()
+                .filter(vote -> heardVoters.contains(vote.node()))
+                .toList();
     }
 
     private void take(TraceEvent event) {

@@ -36,7 +36,10 @@ final class Replies {
     private final Deque<Reply> recent = new ArrayDeque<>();
     private final Map<Long, Sent> sends = CausalGraph.recent();
 
-    /** The node's own messages, keyed by the number of the input event with which the receiver handled each. */
+    /**
+     * The node's own messages, keyed by the number of the input event with which the receiver
+     * handled each.
+     */
     private final Map<Integer, Sent> requests = CausalGraph.recent();
 
     /** By receiver and type, the node's latest message that was no repetition. */
@@ -124,7 +127,10 @@ final class Replies {
         return latestRequests.getOrDefault(key(request), request).atNanos();
     }
 
-    /** The replies to the node's latest round of requests. If the deciding message was no reply, the messages of one type that name this epoch. */
+    /**
+     * The replies to the node's latest round of requests. If the deciding message was no reply, the
+     * messages of one type that name this epoch.
+     */
     List<Reply> round(String era, long epoch) {
         Sent asked = decidingReply == null ? null : decidingReply.request();
         if (asked != null) {
@@ -142,7 +148,9 @@ final class Replies {
                 .filter(reply ->
                         DescriptionSearch.saysNumber(reply.message().message(), era, epoch))
                 .toList();
-        return named.stream().filter(reply -> reply.type().equals(named.getLast().type())).toList();
+        return named.stream()
+                .filter(reply -> reply.type().equals(named.getLast().type()))
+                .toList();
     }
 
     /** Why a reply of a round must not count for a decision; empty if it may. */
@@ -171,7 +179,10 @@ final class Replies {
                         && reason.party().equals(node));
     }
 
-    /** The last outdated reply: it has the type of the deciding reply, and arrived after {@code sinceNanos} for a request sent before then. */
+    /**
+     * The last outdated reply: it has the type of the deciding reply, and arrived after
+     * {@code sinceNanos} for a request sent before then.
+     */
     Optional<Miscounted> askedBefore(long sinceNanos, Noted decision, Predicate<NodeId> senders) {
         String type = decidingReply == null ? "" : decidingReply.type();
         return recent.stream()

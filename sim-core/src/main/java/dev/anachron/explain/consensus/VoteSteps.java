@@ -25,7 +25,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the story steps of an election: who voted for the leader, and which votes were wrong, such as a second vote in one epoch. */
+/**
+ * Finds the story steps of an election: who voted for the leader, and which votes were wrong, such
+ * as a second vote in one epoch.
+ */
 public record VoteSteps(NodeFacts facts) {
     private static final Comparator<Version> UP_TO_DATE =
             Comparator.comparingLong(Version::epoch).thenComparingLong(Version::position);
@@ -44,7 +47,10 @@ public record VoteSteps(NodeFacts facts) {
                 lacked);
     }
 
-    /** Why a node led without a majority of all nodes: its list of members was shorter, or it counted a reply that must not count. */
+    /**
+     * Why a node led without a majority of all nodes: its list of members was shorter, or it
+     * counted a reply that must not count.
+     */
     Optional<? extends Claim> shortfall(Elected elected) {
         if (!elected.byMinority() || !facts.hasNoted(Fact.Voted.class)) {
             return Optional.empty();
@@ -97,7 +103,10 @@ public record VoteSteps(NodeFacts facts) {
                 || (noted.fact() instanceof Fact.Role role && role.kind() == RoleKind.CANDIDATE);
     }
 
-    /** The steps of a node that voted twice in one epoch. If it did not crash between the votes, a change of role may explain the forgotten vote. */
+    /**
+     * The steps of a node that voted twice in one epoch. If it did not crash between the votes, a
+     * change of role may explain the forgotten vote.
+     */
     public List<Claim> twice(Noted first, Noted second) {
         boolean restarted = facts.crashedBetween(second.node(), first.atNanos(), second.atNanos());
         List<Claim> steps = new ArrayList<>(List.of(EventClaim.Stated.of(first)));
@@ -120,7 +129,10 @@ public record VoteSteps(NodeFacts facts) {
                 : Optional.empty();
     }
 
-    /** The claim that a leader was appointed although a voter had a newer log, for protocols in which the winner of an election appoints the leader. */
+    /**
+     * The claim that a leader was appointed although a voter had a newer log, for protocols in
+     * which the winner of an election appoints the leader.
+     */
     Optional<PassedOver> passedOver(Noted election) {
         List<Noted> votes = facts.upTo(election)
                 .filter(noted -> noted.fact() instanceof Fact.Voted vote

@@ -76,7 +76,10 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                 .toList();
     }
 
-    /** The claim with a node's own explanation of an election or quorum in the story, or else of a change of members before the election. */
+    /**
+     * The claim with a node's own explanation of an election or quorum in the story, or else of a
+     * change of members before the election.
+     */
     public Optional<Claim> rule() {
         List<Reason> rules = facts.part().trace().reasons().stream()
                 .filter(reason -> reason.kind() == Reason.Kind.ACTS)

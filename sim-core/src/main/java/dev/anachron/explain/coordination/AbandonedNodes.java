@@ -20,11 +20,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Explains a long wait for a ZooKeeper lock. Each waiting client has a numbered node in a queue; this finds a first node that its owner abandoned. */
+/**
+ * Explains a long wait for a ZooKeeper lock. Each waiting client has a numbered node in a queue;
+ * this finds a first node that its owner abandoned.
+ */
 final class AbandonedNodes {
     private AbandonedNodes() {}
 
-    /** The claim about an abandoned node that headed the queue in the second half of a client's wait; empty if there was none. */
+    /**
+     * The claim about an abandoned node that headed the queue in the second half of a client's
+     * wait; empty if there was none.
+     */
     static Optional<Claim> blocking(NodeId client, long fromNanos, long toNanos, Dossier run) {
         if (!Wakings.possible(run)) {
             return Optional.empty();
@@ -64,7 +70,10 @@ final class AbandonedNodes {
         return List.copyOf(byToken.values());
     }
 
-    /** The claim that the owner of the first node had released the lock, or had queued a second time. */
+    /**
+     * The claim that the owner of the first node had released the lock, or had queued a second
+     * time.
+     */
     private static Optional<Claim> abandoned(
             String lock, List<Noted> queue, long untilNanos, Dossier run) {
         if (queue.isEmpty()) {
@@ -98,7 +107,10 @@ final class AbandonedNodes {
                 .filter(claim -> stillListed); // only a leader notes that a node is gone
     }
 
-    /** The claim that the first node's owner fell silent: its session timed out in the second half of the wait, and the timeout is at least that long. */
+    /**
+     * The claim that the first node's owner fell silent: its session timed out in the second half
+     * of the wait, and the timeout is at least that long.
+     */
     private static Optional<CoordinationClaim.SilentOwner> timedOut(
             String lock, long middleNanos, long toNanos, Trace trace) {
         Optional<Noted> head =

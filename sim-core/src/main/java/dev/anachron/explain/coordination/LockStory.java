@@ -29,13 +29,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the stories about a lock with a lease: a client wrote after losing the lock, two clients held it at once, or a storage refused a late write. */
+/**
+ * Builds the stories about a lock with a lease: a client wrote after losing the lock, two clients
+ * held it at once, or a storage refused a late write.
+ */
 public final class LockStory {
     private static final int WRITES_AT_MOST = 2;
 
     private LockStory() {}
 
-    /** The story of a write; empty if the writer still had the lock, since then something else was wrong. */
+    /**
+     * The story of a write; empty if the writer still had the lock, since then something else was
+     * wrong.
+     */
     public static List<Claim> of(Operation write, StoryBuilder story) {
         Command.Write command = (Command.Write) write.command();
         Holds holds = new Holds();
@@ -168,7 +174,10 @@ public final class LockStory {
                 sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
     }
 
-    /** Tells how a hold ended. The service records every release as the holder's, so the request shows whether another token released the lock. */
+    /**
+     * Tells how a hold ended. The service records every release as the holder's, so the request
+     * shows whether another token released the lock.
+     */
     private static void tellEnd(Hold hold, StoryBuilder story) {
         Noted ended = hold.ended();
         if (ended == null) {

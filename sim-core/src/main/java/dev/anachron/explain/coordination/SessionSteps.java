@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Turns the trace of a coordination service into story steps: sessions that ended, locks that were taken or lost, and watches that fired. */
+/**
+ * Turns the trace of a coordination service into story steps: sessions that ended, locks that were
+ * taken or lost, and watches that fired.
+ */
 public final class SessionSteps {
     /** The greatest number of steps that a reader still follows. */
     public static final int AT_MOST = 16;

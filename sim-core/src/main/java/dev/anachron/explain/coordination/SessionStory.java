@@ -19,13 +19,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Builds the story of a broken promise of a coordination service, such as two holders of one lock or a session that ended too early. */
+/**
+ * Builds the story of a broken promise of a coordination service, such as two holders of one lock
+ * or a session that ended too early.
+ */
 public final class SessionStory {
     private static final int STEPS_AT_MOST = 6;
 
     private SessionStory() {}
 
-    /** Returns the story of the facts that a checker gave as evidence; the last one broke the promise. */
+    /**
+     * Returns the story of the facts that a checker gave as evidence; the last one broke the
+     * promise.
+     */
     public static List<Claim> of(List<Noted> facts, StoryBuilder story) {
         Noted last = facts.getLast();
         if (last.fact() instanceof Fact.SessionEnds) {
@@ -53,7 +59,9 @@ public final class SessionStory {
                 facts.size() > 1 ? new Conclusion.Broken(last.atNanos(), facts) : null);
     }
 
-    /** Whether the last thing that a client noted before it took a lock was the news of a change. */
+    /**
+     * Whether the last thing that a client noted before it took a lock was the news of a change.
+     */
     private static boolean followsNews(Noted taken, Trace trace) {
         return trace.of(Noted.class)
                 .takeWhile(noted -> !noted.equals(taken))
@@ -76,7 +84,10 @@ public final class SessionStory {
         });
     }
 
-    /** Tells when a client last connected to the server that informed it, if that was after a moment. */
+    /**
+     * Tells when a client last connected to the server that informed it, if that was after a
+     * moment.
+     */
     private static void tellConnection(
             Noted informed, NodeId server, long sinceNanos, StoryBuilder story) {
         story.facts

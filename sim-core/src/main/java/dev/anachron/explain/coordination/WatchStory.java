@@ -20,13 +20,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the two stories about watches: a client used an outdated copy of a watched value, or one change woke many clients at once. */
+/**
+ * Builds the two stories about watches: a client used an outdated copy of a watched value, or one
+ * change woke many clients at once.
+ */
 public final class WatchStory {
     private static final int STEPS_AT_MOST = 4;
 
     private WatchStory() {}
 
-    /** The story of an old copy; empty unless the read used a copy of a watched value, and missed an acknowledged write. */
+    /**
+     * The story of an old copy; empty unless the read used a copy of a watched value, and missed an
+     * acknowledged write.
+     */
     public static List<Claim> ofCopy(Operation read, StoryBuilder story) {
 
         List<Operation> writes = story.acknowledgedChanges(read.command().key())
@@ -50,7 +56,10 @@ public final class WatchStory {
         return story.end(write.invokedNanos(), read.returnedNanos(), null);
     }
 
-    /** The answers and notifications about the value that the client got before the read ended. Each answer belongs to the client's last request. */
+    /**
+     * The answers and notifications about the value that the client got before the read ended. Each
+     * answer belongs to the client's last request.
+     */
     private static List<Claim> contacts(Operation read, Trace trace) {
         List<Claim> contacts = new ArrayList<>();
         boolean watch = false;

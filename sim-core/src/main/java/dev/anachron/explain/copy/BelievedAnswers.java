@@ -16,12 +16,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Explains a wrong answer that a client accepted from Byzantine nodes alone: adds the replies that it counted, and the honest ones that came late. */
+/**
+ * Explains a wrong answer that a client accepted from Byzantine nodes alone: adds the replies that
+ * it counted, and the honest ones that came late.
+ */
 final class BelievedAnswers {
 
     private BelievedAnswers() {}
 
-    /** Tells the replies, and returns true, if honest nodes answered otherwise or several liars agreed. */
+    /**
+     * Tells the replies, and returns true, if honest nodes answered otherwise or several liars
+     * agreed.
+     */
     static boolean tell(Operation operation, StoryBuilder story) {
         Set<NodeId> liars = story.trace().aftermath().liars();
         NodeId server = operation.servedBy();

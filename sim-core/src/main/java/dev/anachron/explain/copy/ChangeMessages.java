@@ -117,7 +117,10 @@ record ChangeMessages(
                 .forEach(story::add);
     }
 
-    /** Follows a message that may carry the change. Heartbeats and digests name a version, too, so a node awaits only the first message that also names the object. */
+    /**
+     * Follows a message that may carry the change. Heartbeats and digests name a version, too, so a
+     * node awaits only the first message that also names the object.
+     */
     private void follow(Sent sent, Set<NodeId> addressed, MessageEnds carriers) {
         Noted made = copies.presence().made();
         Command command = change.command();

@@ -70,7 +70,10 @@ final class ChangePaths {
 
     /** When the first node had the change; {@code otherwiseNanos} if none did. */
     long madeNanos(long otherwiseNanos) {
-        return copies.gains.values().stream().mapToLong(Noted::atNanos).min().orElse(otherwiseNanos);
+        return copies.gains.values().stream()
+                .mapToLong(Noted::atNanos)
+                .min()
+                .orElse(otherwiseNanos);
     }
 
     /** Tells who led when the change was made, who made it, and when its client was told. */
@@ -85,7 +88,9 @@ final class ChangePaths {
         if (leaders.stream().map(Noted::node).distinct().count() > 1) {
             FactStory.tellRivals(leaders, story);
         } else {
-            leaders.stream().filter(noted -> made == null || noted.atNanos() <= made.atNanos()).reduce((_, later) -> later)
+            leaders.stream()
+                    .filter(noted -> made == null || noted.atNanos() <= made.atNanos())
+                    .reduce((_, later) -> later)
                     .ifPresent(story::state);
         }
         if (made != null) {
@@ -97,7 +102,10 @@ final class ChangePaths {
         }
     }
 
-    /** Tells by which rule a node acknowledged the change, unless the change lost against another write. */
+    /**
+     * Tells by which rule a node acknowledged the change, unless the change lost against another
+     * write.
+     */
     void tellRuleOfWriter(LossCause cause) {
         Operation operation = change.operation();
         if (operation != null && operation.returnedNanos() <= untilNanos) {
@@ -112,7 +120,10 @@ final class ChangePaths {
         }
     }
 
-    /** Whether the writer lost the change in a crash although another node had a copy. Then a wait for other nodes would not have helped. */
+    /**
+     * Whether the writer lost the change in a crash although another node had a copy. Then a wait
+     * for other nodes would not have helped.
+     */
     private boolean isForgottenDespiteCopies(Operation operation) {
         return story.trace().aftermath().crashesLoseWrites()
                 && copies.losses.keySet().stream()
@@ -130,8 +141,9 @@ final class ChangePaths {
         Copies copiesThen = new Copies(
                 change, story.part, Math.min(atNanos, story.trace().events().endNanos()));
         List<NodeId> holders = copiesThen.holders();
-        List<NodeId> lacking =
-                story.part.shard().nodes().stream().filter(node -> !holders.contains(node)).toList();
+        List<NodeId> lacking = story.part.shard().nodes().stream()
+                .filter(node -> !holders.contains(node))
+                .toList();
         if (copiesThen.presence() instanceof VersionPresence versions) {
             return new Absence(lacking, tellVersions(copiesThen, versions, atNanos, cause));
         }
@@ -241,7 +253,10 @@ final class ChangePaths {
                 : LossCause.UNKNOWN;
     }
 
-    /** The key by which losses are grouped: losses of one kind within a millisecond are told together. */
+    /**
+     * The key by which losses are grouped: losses of one kind within a millisecond are told
+     * together.
+     */
     private static List<Object> groupKey(ReplicationClaim loss) {
         Object cause = loss instanceof ReplicationClaim.Replaced replaced
                 ? List.of(replaced.held(), replaced.by())
@@ -269,7 +284,10 @@ final class ChangePaths {
                 replaced.by());
     }
 
-    /** Tells of the first leader without the change, and of the nodes that had it and voted for that leader. */
+    /**
+     * Tells of the first leader without the change, and of the nodes that had it and voted for that
+     * leader.
+     */
     void tellUsurper() {
         Noted election = copies.election;
         ReplicationClaim.ElectedWithout without = copies.usurper;
@@ -287,7 +305,10 @@ final class ChangePaths {
         }
     }
 
-    /** Tells where some nodes got an older version after a moment. A sender that had itself just received that version is not named as the source. */
+    /**
+     * Tells where some nodes got an older version after a moment. A sender that had itself just
+     * received that version is not named as the source.
+     */
     void tellOlder(long sinceNanos, BiPredicate<NodeId, Version> concerned) {
         if (!(copies.presence() instanceof VersionPresence versions)
                 || copies.gains.keySet().stream().noneMatch(copies::got)) {

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class ChangeSpread {
     private static final BitSet NONE = new BitSet();
 
-    /** Two concurrent changes met: a message {@code brought} one to a node that {@code held} another, which the sender did not know. */
+    /**
+     * Two concurrent changes met: a message {@code brought} one to a node that {@code held}
+     * another, which the sender did not know.
+     */
     record Meeting(Delivered message, Operation brought, Operation held) {}
 
     private final Dossier part;

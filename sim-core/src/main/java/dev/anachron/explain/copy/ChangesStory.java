@@ -22,14 +22,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** Builds the story of acknowledged changes whose answers contradict each other, such as two increments that both returned 1. */
+/**
+ * Builds the story of acknowledged changes whose answers contradict each other, such as two
+ * increments that both returned 1.
+ */
 public final class ChangesStory {
     private ChangesStory() {}
 
     /**
-     * Tells of two concurrent changes that missed each other, or else treats the answer to the last change like a wrong read.
+     * Tells of two concurrent changes that missed each other, or else treats the answer to the last
+     * change like a wrong read.
      *
-     * @param changes the acknowledged changes among the operations of a verdict; there is at least one
+     * @param changes the acknowledged changes among the operations of a verdict; there is at least
+     *     one
      */
     public static List<Claim> of(List<Operation> changes, StoryBuilder story) {
         Operation last =
@@ -76,7 +81,10 @@ public final class ChangesStory {
         paths.tellMessages(absence, made.atNanos(), /* ignoredToo= */ false);
     }
 
-    /** Whether the trace shows that a node of a leaderless store made a change while it lacked another, which existed already. */
+    /**
+     * Whether the trace shows that a node of a leaderless store made a change while it lacked
+     * another, which existed already.
+     */
     private static boolean wasMadeWithout(Operation change, Operation other, Dossier part) {
         if (!WriteOrder.of(part).leaderless()) {
             return false;

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Builds the story of two reads that differ long after the last change: replicas applied two writes in different orders, or one write never arrived. */
+/**
+ * Builds the story of two reads that differ long after the last change: replicas applied two writes
+ * in different orders, or one write never arrived.
+ */
 public final class DivergenceStory {
 
     private DivergenceStory() {}
@@ -78,7 +81,10 @@ public final class DivergenceStory {
                 story);
     }
 
-    /** The claim that a read's node first held the {@code rival} version and then replaced it with the version that the read returned. */
+    /**
+     * The claim that a read's node first held the {@code rival} version and then replaced it with
+     * the version that the read returned.
+     */
     private static Optional<ReplicationClaim.KeptLast> keptLast(
             Operation read, Version rival, Trace trace) {
         boolean hadRival = false;

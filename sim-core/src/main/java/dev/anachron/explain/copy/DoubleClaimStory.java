@@ -7,11 +7,16 @@ import dev.anachron.history.Operation;
 
 import java.util.List;
 
-/** The story of a name that two clients took: each looked whether the name was free, and then wrote. */
+/**
+ * The story of a name that two clients took: each looked whether the name was free, and then wrote.
+ */
 public final class DoubleClaimStory {
     private DoubleClaimStory() {}
 
-    /** Returns the story; empty if no client read first, if a read was stale, or if the client that read last wrote with a condition. */
+    /**
+     * Returns the story; empty if no client read first, if a read was stale, or if the client that
+     * read last wrote with a condition.
+     */
     public static List<Claim> of(List<Operation> blamed, StoryBuilder story) {
         List<Operation> looks = blamed.stream().filter(Operation::isRead).toList();
         List<Operation> writes =

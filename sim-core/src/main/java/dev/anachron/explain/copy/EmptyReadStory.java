@@ -11,7 +11,10 @@ import dev.anachron.history.Operation;
 import java.util.Comparator;
 import java.util.List;
 
-/** The story of a read that found nothing where a value had been: who deleted it, and whether an older write had come late. */
+/**
+ * The story of a read that found nothing where a value had been: who deleted it, and whether an
+ * older write had come late.
+ */
 public final class EmptyReadStory {
     private EmptyReadStory() {}
 
@@ -27,7 +30,10 @@ public final class EmptyReadStory {
             return ReadStory.of(WrongAnswers.of(read, List.of(read), story.part), story);
         }
         List<Operation> writes = StoryBuilder.last(
-                changes.stream().filter(change -> change.command() instanceof Command.Write).toList(), 2);
+                changes.stream()
+                        .filter(change -> change.command() instanceof Command.Write)
+                        .toList(),
+                2);
         Operation last = writes.getLast();
         story.add(
                 last.invokedNanos() < writes.getFirst().invokedNanos()

@@ -77,7 +77,9 @@ final class Executions {
 
     /** The requests with several executions, in the order in which they began. */
     List<Attempts> repeated() {
-        return bySerial.values().stream().filter(attempts -> attempts.executions.size() > 1).toList();
+        return bySerial.values().stream()
+                .filter(attempts -> attempts.executions.size() > 1)
+                .toList();
     }
 
     private void take(TraceEvent event) {
@@ -144,7 +146,10 @@ final class Executions {
         return command != null && !command.readsOnly() && command.key().equals(key);
     }
 
-    /** Counts log entries with equal content as executions of one request, unless they were the answers to different requests. */
+    /**
+     * Counts log entries with equal content as executions of one request, unless they were the
+     * answers to different requests.
+     */
     private void assign(SortedMap<Version, Noted> entries) {
         List<Attempts> requests = entries.keySet().stream()
                 .flatMap(entry -> Stream.ofNullable(byVersion.get(entry)))

@@ -13,11 +13,17 @@ import dev.anachron.trace.TraceEvent.Sent;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds reads whose client demanded a minimum log position (its marker) that came from another shard, and so means nothing in this shard. */
+/**
+ * Finds reads whose client demanded a minimum log position (its marker) that came from another
+ * shard, and so means nothing in this shard.
+ */
 public final class ForeignMarkers {
     private ForeignMarkers() {}
 
-    /** The claim that a read demanded a place in the log of another shard, because its client keeps one marker for all shards; empty if it did not. */
+    /**
+     * The claim that a read demanded a place in the log of another shard, because its client keeps
+     * one marker for all shards; empty if it did not.
+     */
     public static Optional<Claim> of(Operation read, Dossier run) {
         Shards shards = run.trace().shards();
         Version demanded = shards.divided() ? demandedPlace(read, run.trace()) : Version.NONE;

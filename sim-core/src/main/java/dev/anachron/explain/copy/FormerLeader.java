@@ -20,12 +20,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Tells of a node that still led after another one had taken over, and whether it had heard of that. */
+/**
+ * Tells of a node that still led after another one had taken over, and whether it had heard of
+ * that.
+ */
 final class FormerLeader {
 
     private FormerLeader() {}
 
-    /** Tells that a node still led although another one led a later epoch; returns whether that is so. */
+    /**
+     * Tells that a node still led although another one led a later epoch; returns whether that is
+     * so.
+     */
     static boolean tell(NodeId node, long atNanos, StoryBuilder story) {
         RoleSpan leadership = story.timeline().role(node, atNanos);
         if (leadership == null || !leadership.leads()) {

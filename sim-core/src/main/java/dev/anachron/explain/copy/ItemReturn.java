@@ -22,7 +22,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Explains how a removed item came back into a set: finds the message from another replica that restored it on the node that had removed it. */
+/**
+ * Explains how a removed item came back into a set: finds the message from another replica that
+ * restored it on the node that had removed it.
+ */
 final class ItemReturn {
     private final StoryBuilder story;
     private final Operation removal;
@@ -55,7 +58,10 @@ final class ItemReturn {
         return withValues ? byStoredValues(stores) : byMessages();
     }
 
-    /** Finds the merge from the values that the node stored: the first step after the removal in which it held the item again. */
+    /**
+     * Finds the merge from the values that the node stored: the first step after the removal in
+     * which it held the item again.
+     */
     private Optional<Merged> byStoredValues(List<Noted> stores) {
         Map<Version, Value> held = new TreeMap<>();
         boolean hadItem = false;
@@ -131,7 +137,10 @@ final class ItemReturn {
                 .map(first -> new Merged(first.atNanos(), first, remove, false));
     }
 
-    /** Whether the node had the item before it removed it. A node may acknowledge the removal of an item that it has not heard of. */
+    /**
+     * Whether the node had the item before it removed it. A node may acknowledge the removal of an
+     * item that it has not heard of.
+     */
     private boolean hadItem(long removedNanos) {
         return copiesWithItem()
                         .findFirst()

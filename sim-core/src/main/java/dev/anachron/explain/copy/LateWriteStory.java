@@ -18,7 +18,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Builds the story of a write that took effect after its client had given up: one read missed it, and a later read found it. */
+/**
+ * Builds the story of a write that took effect after its client had given up: one read missed it,
+ * and a later read found it.
+ */
 public final class LateWriteStory {
 
     private LateWriteStory() {}

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Adds to a story the explanations that nodes recorded for their own actions (<i>rules</i>, such as why they served a read), and their clock errors. */
+/**
+ * Adds to a story the explanations that nodes recorded for their own actions (<i>rules</i>, such as
+ * why they served a read), and their clock errors.
+ */
 public record NodeRules(StoryBuilder story) {
     /** The rule by which the node of an operation served it. */
     Optional<Reason> servingRule(Operation operation) {
@@ -69,7 +72,10 @@ public record NodeRules(StoryBuilder story) {
                 .reduce((_, later) -> later);
     }
 
-    /** Adds a step if the operation's node reported that it gave up waiting for other nodes before it answered. */
+    /**
+     * Adds a step if the operation's node reported that it gave up waiting for other nodes before
+     * it answered.
+     */
     void tellLoweredGuarantee(Operation operation) {
         List<Integer> causes = Stream.ofNullable(
                         Exchange.of(operation, story.trace()).completed())
@@ -85,7 +91,10 @@ public record NodeRules(StoryBuilder story) {
                 .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
     }
 
-    /** Tells the error of a clock on which a read relied. A node with a log looks at its clock for a read only to check a bound on staleness, or its lease. */
+    /**
+     * Tells the error of a clock on which a read relied. A node with a log looks at its clock for a
+     * read only to check a bound on staleness, or its lease.
+     */
     void tellClockOfRead(NodeId node, Exchange read) {
         Sent asked = read.asked();
         boolean bounded = asked != null
@@ -113,7 +122,10 @@ public record NodeRules(StoryBuilder story) {
         return Stamps.clock(node, atNanos, story.trace()).wall().errorAt(atNanos);
     }
 
-    /** Tells the error of a node's clock, if the node can notice it. A lease or a bound on staleness is only as good as the clock that measures it. */
+    /**
+     * Tells the error of a node's clock, if the node can notice it. A lease or a bound on staleness
+     * is only as good as the clock that measures it.
+     */
     public void tellClock(NodeId node, long atNanos) {
         ClockChanged clock = Stamps.clock(node, atNanos, story.trace());
         long errorNanos = clock.wall().errorAt(atNanos);

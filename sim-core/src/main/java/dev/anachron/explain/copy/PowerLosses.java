@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Adds to a story that nodes lost a version because they had written it but not yet flushed it when they crashed or lost power. */
+/**
+ * Adds to a story that nodes lost a version because they had written it but not yet flushed it when
+ * they crashed or lost power.
+ */
 final class PowerLosses {
     private record Moment(long atNanos, boolean powerCut) {}
 

@@ -31,15 +31,24 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reconstructs the quorums of a leaderless store from the trace: the replicas that confirmed a write, those that answered a read, and their versions. */
+/**
+ * Reconstructs the quorums of a leaderless store from the trace: the replicas that confirmed a
+ * write, those that answered a read, and their versions.
+ */
 public record QuorumSets(StoryBuilder story, Change change) {
 
     /** The versions of more nodes would not fit into a picture. */
     private static final int NODES_AT_MOST = 9;
 
-    /** The steps that show why a read was fresh: its quorum overlapped that of the write. Prefers the first read since the last fault began. */
+    /**
+     * The steps that show why a read was fresh: its quorum overlapped that of the write. Prefers
+     * the first read since the last fault began.
+     */
     public static List<Claim> overlap(Dossier run) {
-        long faultNanos = run.timeline().faults().stream().mapToLong(Span::fromNanos).max().orElse(0);
+        long faultNanos = run.timeline().faults().stream()
+                .mapToLong(Span::fromNanos)
+                .max()
+                .orElse(0);
         Operation read = run.history()
                 .reads()
                 .filter(operation -> run.history().circumstances().leaderless()
@@ -68,11 +77,15 @@ public record QuorumSets(StoryBuilder story, Change change) {
         return story.steps().has(ReplicationClaim.Overlap.class) ? story.steps().list() : List.of();
     }
 
-    /** The replicas that counted for an answered operation; empty if the trace does not show them. */
+    /**
+     * The replicas that counted for an answered operation; empty if the trace does not show them.
+     */
     public static List<NodeId> of(Operation operation, Dossier run) {
         StoryBuilder story = new StoryBuilder(run.part(operation));
         if (operation.isRead()) {
-            return Exchange.of(operation, story.trace()).heard().stream().map(Fact.Served.Heard::replica).toList();
+            return Exchange.of(operation, story.trace()).heard().stream()
+                    .map(Fact.Served.Heard::replica)
+                    .toList();
         }
         Change change = Change.of(operation);
         Noted made = new VersionPresence(change, story.part).made();
@@ -85,7 +98,10 @@ public record QuorumSets(StoryBuilder story, Change change) {
                 .toList();
     }
 
-    /** Tells who had confirmed the change when its coordinator acknowledged it; returns whether the trace shows that. */
+    /**
+     * Tells who had confirmed the change when its coordinator acknowledged it; returns whether the
+     * trace shows that.
+     */
     boolean tellConfirmed(Noted made, long untilNanos) {
         Fact.Written write = (Fact.Written) made.fact();
         Noted acknowledged = acknowledgement(made);
@@ -145,7 +161,10 @@ public record QuorumSets(StoryBuilder story, Change change) {
         return null;
     }
 
-    /** The replicas whose confirmation the coordinator had handled. It follows the write's messages, their retries on timers, and the replies. */
+    /**
+     * The replicas whose confirmation the coordinator had handled. It follows the write's messages,
+     * their retries on timers, and the replies.
+     */
     private Set<NodeId> replied(Noted made, Noted acknowledged) {
         NodeId coordinator = made.node();
         Set<Integer> timers = new TreeSet<>();
@@ -229,7 +248,10 @@ public record QuorumSets(StoryBuilder story, Change change) {
         }
     }
 
-    /** Whether a replica has the change as a sibling. Its answer does not show that, since only its greatest version is noted. */
+    /**
+     * Whether a replica has the change as a sibling. Its answer does not show that, since only its
+     * greatest version is noted.
+     */
     private static boolean hasAsSibling(HeldVersion held, Copies copies, VersionPresence versions) {
         ReplicaState state = copies.states.get(held.node());
         return !held.current()
@@ -238,7 +260,10 @@ public record QuorumSets(StoryBuilder story, Change change) {
                 && versions.has(state);
     }
 
-    /** Whether replicas may hold the change as an accepted proposal, which their versions do not show. */
+    /**
+     * Whether replicas may hold the change as an accepted proposal, which their versions do not
+     * show.
+     */
     boolean mayBeOnlyAccepted() {
         Operation operation = change.operation();
         return (operation == null || !operation.ok())
@@ -246,7 +271,10 @@ public record QuorumSets(StoryBuilder story, Change change) {
                         || change.command() instanceof Command.CompareAndSet);
     }
 
-    /** The versions of the nodes that did not count for a quorum. A node that has crashed is left out, since it notes nothing if its disk is empty. */
+    /**
+     * The versions of the nodes that did not count for a quorum. A node that has crashed is left
+     * out, since it notes nothing if its disk is empty.
+     */
     private List<HeldVersion> otherVersions(
             Copies copies, long atNanos, Collection<NodeId> counted) {
         VersionPresence versions = (VersionPresence) copies.presence();

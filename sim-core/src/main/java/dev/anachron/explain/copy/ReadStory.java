@@ -56,7 +56,10 @@ public final class ReadStory {
         this.exchange = Exchange.of(answer, story.trace());
     }
 
-    /** Tells of a read, or of a change whose answer shows the object. The story is empty if the node that answered is not known. */
+    /**
+     * Tells of a read, or of a change whose answer shows the object. The story is empty if the node
+     * that answered is not known.
+     */
     public static List<Claim> of(WrongAnswer wrong, StoryBuilder story) {
         return of(wrong, UnaryOperator.identity(), story);
     }
@@ -214,7 +217,9 @@ public final class ReadStory {
                 absence.nodes().stream().allMatch(copies::got) && !copies.losses.isEmpty()
                         ? story.part.shard().nodes()
                         : absence.nodes();
-        List<NodeId> unreached = concerned.stream().filter(node -> !copies.gains.containsKey(node)).toList();
+        List<NodeId> unreached = concerned.stream()
+                .filter(node -> !copies.gains.containsKey(node))
+                .toList();
         boolean unrepaired = before != null && tellUnrepaired(before, change, copies, unreached);
         // After a missing read repair, hints matter only if one counted for the write's quorum.
         if (!unrepaired
@@ -230,7 +235,10 @@ public final class ReadStory {
         return paths.madeNanos(answer.invokedNanos());
     }
 
-    /** Tells if the read that had seen the change sent no repair to replicas which both reads asked; returns whether it did. */
+    /**
+     * Tells if the read that had seen the change sent no repair to replicas which both reads asked;
+     * returns whether it did.
+     */
     private boolean tellUnrepaired(
             Operation before, Change change, Copies copies, List<NodeId> unreached) {
         if (!(copies.presence() instanceof VersionPresence versions)
@@ -255,7 +263,10 @@ public final class ReadStory {
         return true;
     }
 
-    /** Whether the node that served a read sent the change to a replica meanwhile, other than as part of the write itself. */
+    /**
+     * Whether the node that served a read sent the change to a replica meanwhile, other than as
+     * part of the write itself.
+     */
     private boolean sentRepair(
             Operation read, Exchange readExchange, NodeId replica, VersionPresence versions) {
         Noted made = versions.made();
@@ -269,7 +280,10 @@ public final class ReadStory {
                         && DescriptionSearch.saysVersion(sent.message(), versions::covers));
     }
 
-    /** If the answered operation is itself a change, the fact with which its node made it. The story must look at the node just before that. */
+    /**
+     * If the answered operation is itself a change, the fact with which its node made it. The story
+     * must look at the node just before that.
+     */
     private Optional<Noted> ownChange() {
         return answer.isRead() || !answer.command().answers()
                 ? Optional.empty()
@@ -336,7 +350,8 @@ public final class ReadStory {
         Operation write = change.operation();
         long knownNanos = Math.min(
                 write == null ? SimTime.NEVER : write.returnedNanos(), answer.invokedNanos());
-        List<NodeId> asked = exchange.heard().stream().map(Fact.Served.Heard::replica).toList();
+        List<NodeId> asked =
+                exchange.heard().stream().map(Fact.Served.Heard::replica).toList();
         List<NodeId> lacking = asked.isEmpty() ? List.of(server) : asked;
 
         LossCause cause = paths.tellLosses(
@@ -392,7 +407,10 @@ public final class ReadStory {
         return last;
     }
 
-    /** Tells of an answer that missed no change. It may show siblings, or the result of a wrong merge. */
+    /**
+     * Tells of an answer that missed no change. It may show siblings, or the result of a wrong
+     * merge.
+     */
     private void tellWithoutChange(List<Operation> blamed) {
         String key = answer.command().key();
         UnnotedLosses unnoted = new UnnotedLosses(story);

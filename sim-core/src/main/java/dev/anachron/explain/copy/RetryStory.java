@@ -22,12 +22,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Adds to a story how one request took effect twice: its answer did not arrive and the client retried, or the network duplicated the request. */
+/**
+ * Adds to a story how one request took effect twice: its answer did not arrive and the client
+ * retried, or the network duplicated the request.
+ */
 final class RetryStory {
 
     private RetryStory() {}
 
-    /** Adds the steps and returns the conclusion if a repetition explains the wrong answer. {@code unexplained} means that no missed change does. */
+    /**
+     * Adds the steps and returns the conclusion if a repetition explains the wrong answer.
+     * {@code unexplained} means that no missed change does.
+     */
     static Optional<Conclusion> tell(
             Operation answer,
             List<Operation> blamed,
@@ -57,7 +63,10 @@ final class RetryStory {
                 .map(attempts -> tellExecutions(attempts, answer, blamed, story));
     }
 
-    /** Whether a read returned the version of a repetition. Only then does a second write of the same value matter. */
+    /**
+     * Whether a read returned the version of a repetition. Only then does a second write of the
+     * same value matter.
+     */
     private static boolean isRepetitionRead(
             Attempts request, Operation answer, List<Operation> blamed, boolean anyRead) {
         return (anyRead ? blamed.stream() : Stream.of(answer))
@@ -127,7 +136,10 @@ final class RetryStory {
                 });
     }
 
-    /** Tells where the answer ended; or the request itself, if no node had answered before the retry. */
+    /**
+     * Tells where the answer ended; or the request itself, if no node had answered before the
+     * retry.
+     */
     private static void tellMissingAnswer(Attempts attempts, long retryNanos, StoryBuilder story) {
         MessageEnds ends = new MessageEnds(story, retryNanos);
         boolean answered = attempts.answers.stream().anyMatch(sent -> sent.atNanos() < retryNanos);

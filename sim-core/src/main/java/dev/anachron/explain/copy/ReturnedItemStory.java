@@ -12,7 +12,10 @@ import dev.anachron.history.Operation;
 
 import java.util.List;
 
-/** Builds the story of a removed item that a later read found again, and names the merge that brought it back. */
+/**
+ * Builds the story of a removed item that a later read found again, and names the merge that
+ * brought it back.
+ */
 public final class ReturnedItemStory {
     private ReturnedItemStory() {}
 

@@ -23,7 +23,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the {@link Stamp} of a write from the trace. A version's number counts as a timestamp if, in some unit, it matches the writer's clock. */
+/**
+ * Builds the {@link Stamp} of a write from the trace. A version's number counts as a timestamp if,
+ * in some unit, it matches the writer's clock.
+ */
 final class Stamps {
     private Stamps() {}
 

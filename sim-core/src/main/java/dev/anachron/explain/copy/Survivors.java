@@ -52,7 +52,10 @@ final class Survivors {
         this.removalFact = removalFact;
     }
 
-    /** Tells of a change that survived a deletion or removal, and that a read returned; returns whether there is one. */
+    /**
+     * Tells of a change that survived a deletion or removal, and that a read returned; returns
+     * whether there is one.
+     */
     static boolean tell(Change change, Operation read, StoryBuilder story) {
         if (!read.isRead()
                 || read.servedBy() == null
@@ -106,7 +109,10 @@ final class Survivors {
                         .findFirst();
     }
 
-    /** A later change of a set merges the siblings into one version, so this goes back to the sibling. */
+    /**
+     * A later change of a set merges the siblings into one version, so this goes back to the
+     * sibling.
+     */
     private Noted beforeMerge(Noted held) {
         Noted sibling = held;
         for (Noted earlier : latestChanges().toList()) {
@@ -124,7 +130,10 @@ final class Survivors {
         return sibling;
     }
 
-    /** Whether a change cannot have built on the removal. A write that follows its acknowledgement needs no explanation. */
+    /**
+     * Whether a change cannot have built on the removal. A write that follows its acknowledgement
+     * needs no explanation.
+     */
     private boolean isConcurrent(Noted change, long doneNanos) {
         Fact.Written other = written(change);
         if (change.atNanos() <= removalFact.atNanos()) {
@@ -157,7 +166,10 @@ final class Survivors {
                 .stream();
     }
 
-    /** Whether the read returned a value or item that this change wrote and that the removal should have taken away. */
+    /**
+     * Whether the read returned a value or item that this change wrote and that the removal should
+     * have taken away.
+     */
     private boolean isInAnswer(Noted change) {
         Value value = written(change).value();
         List<Value> items = Value.items(read.value());
@@ -177,20 +189,29 @@ final class Survivors {
                 .anyMatch(state -> state.versions(removal.key()).contains(version));
     }
 
-    /** Whether the removal was made from the version of a change. A replica that lags may still hold the set from which the item was removed. */
+    /**
+     * Whether the removal was made from the version of a change. A replica that lags may still hold
+     * the set from which the item was removed.
+     */
     private boolean isSourceOfRemoval(Noted change) {
         return !VersionConflicts.overwrites(written(removalFact).command())
                 && ((VersionPresence) copies(change, removalFact.atNanos()).presence())
                         .covers(written(removalFact).version());
     }
 
-    /** Whether the removal missed an insertion that the read saw. In a set that merges, a removal takes away only the insertions that its node has. */
+    /**
+     * Whether the removal missed an insertion that the read saw. In a set that merges, a removal
+     * takes away only the insertions that its node has.
+     */
     private boolean isUnseenInsertion(Noted insertion) {
         return !has(removalFact.node(), insertion, removalFact.atNanos())
                 && askedNodes().anyMatch(node -> has(node, insertion, exchange.answeredNanos()));
     }
 
-    /** Whether a node had a change. A node that merges whole states notes only the newest version, so its messages count, too. */
+    /**
+     * Whether a node had a change. A node that merges whole states notes only the newest version,
+     * so its messages count, too.
+     */
     private boolean has(NodeId node, Noted change, long untilNanos) {
         Version version = written(change).version();
         return copies(change, untilNanos).holders().contains(node)

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Explains a lost change in a store whose nodes record neither versions nor a log. It infers the loss from their saves, messages and refusals. */
+/**
+ * Explains a lost change in a store whose nodes record neither versions nor a log. It infers the
+ * loss from their saves, messages and refusals.
+ */
 record UnnotedLosses(StoryBuilder story) {
 
     /** Whether the nodes note neither versions nor a log. */
@@ -30,7 +33,10 @@ record UnnotedLosses(StoryBuilder story) {
                 .noneMatch(story.facts::hasNoted);
     }
 
-    /** Tells of a crash of the change's node before it had saved anything; returns whether there was one. */
+    /**
+     * Tells of a crash of the change's node before it had saved anything; returns whether there was
+     * one.
+     */
     boolean tellUnsaved(Operation change, long untilNanos) {
         NodeId node = change.servedBy();
         boolean silent = true;
@@ -58,7 +64,10 @@ record UnnotedLosses(StoryBuilder story) {
         return false;
     }
 
-    /** Tells if the node of a change had forgotten an earlier change, whose number it may have used again; returns whether it had. */
+    /**
+     * Tells if the node of a change had forgotten an earlier change, whose number it may have used
+     * again; returns whether it had.
+     */
     boolean tellForgottenBefore(Operation change) {
         Optional<Operation> earlier = story.timeline().stops().stream()
                 .map(Span::began)
@@ -69,7 +78,10 @@ record UnnotedLosses(StoryBuilder story) {
         return earlier.isPresent() && tellUnsaved(earlier.get(), change.invokedNanos());
     }
 
-    /** Tells of the first merge in which a node refused another node's data, and of the last changes before it; returns whether there was one. */
+    /**
+     * Tells of the first merge in which a node refused another node's data, and of the last changes
+     * before it; returns whether there was one.
+     */
     boolean tellMerge(String key, long sinceNanos, long untilNanos, Predicate<Reason> concerned) {
         if (changes(key, untilNanos).anyMatch(change -> change.command() instanceof Command.Add)) {
             return tellMergedAdditions(key, untilNanos);
@@ -89,7 +101,10 @@ record UnnotedLosses(StoryBuilder story) {
         return first.isPresent();
     }
 
-    /** Tells of the first merge of two counters that each had an addition which the other lacked; returns whether there was one. */
+    /**
+     * Tells of the first merge of two counters that each had an addition which the other lacked;
+     * returns whether there was one.
+     */
     boolean tellMergedAdditions(String key, long untilNanos) {
         ChangeSpread.Meeting meeting = new ChangeSpread(
                         changes(key, untilNanos).toList(), untilNanos, story.part)
@@ -115,7 +130,10 @@ record UnnotedLosses(StoryBuilder story) {
         return rule.isPresent();
     }
 
-    /** Tells that no chain of messages had led from a change to the node of an answer; returns whether that is so. */
+    /**
+     * Tells that no chain of messages had led from a change to the node of an answer; returns
+     * whether that is so.
+     */
     boolean tellUnreached(Operation change, Operation answer) {
         NodeId node = answer.servedBy();
         long atNanos = Exchange.of(answer, story.trace()).answeredNanos();

@@ -9,7 +9,10 @@ import dev.anachron.history.Operation;
 final class UnreadWrites {
     private UnreadWrites() {}
 
-    /** Tells that the client of {@code write} had not read the value of {@code other}, if that is so. */
+    /**
+     * Tells that the client of {@code write} had not read the value of {@code other}, if that is
+     * so.
+     */
     static void tell(Operation write, Operation other, StoryBuilder story) {
         Value value = other.command().appliedTo(Value.NIL);
         boolean hadRead = story.part

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Adds to a story which write won against a change because of its greater version number, and how both writes got their numbers. */
+/**
+ * Adds to a story which write won against a change because of its greater version number, and how
+ * both writes got their numbers.
+ */
 public record VersionConflicts(StoryBuilder story, Change change) {
 
     /** Tells the numbers of a version and of the one that replaced it. */

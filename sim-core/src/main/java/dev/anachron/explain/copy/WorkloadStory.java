@@ -89,7 +89,10 @@ public final class WorkloadStory {
         }
     }
 
-    /** Follows the messages that the first request led to, and those that carried its item to the last node. */
+    /**
+     * Follows the messages that the first request led to, and those that carried its item to the
+     * last node.
+     */
     private static void followMessages(Operation first, Operation last, StoryBuilder story) {
         MessageEnds messageEnds = new MessageEnds(story, last.returnedNanos());
         Value item = Operations.addedItem(first.command());

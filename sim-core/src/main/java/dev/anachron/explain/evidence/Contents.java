@@ -14,9 +14,15 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Extracts the log entries, commands and client from a message or saved record of any protocol, by visiting the object's description of itself. */
+/**
+ * Extracts the log entries, commands and client from a message or saved record of any protocol, by
+ * visiting the object's description of itself.
+ */
 public final class Contents extends SimpleDescriptionVisitor {
-    /** Each nested value, paired with the version that the description named just before it, or with {@code Version.NONE}. */
+    /**
+     * Each nested value, paired with the version that the description named just before it, or with
+     * {@code Version.NONE}.
+     */
     private final List<Fact.Append> parts = new ArrayList<>();
 
     private Version pendingVersion = Version.NONE;
@@ -43,7 +49,9 @@ public final class Contents extends SimpleDescriptionVisitor {
         return Objects.requireNonNull(entry(noted.fact()));
     }
 
-    /** Whether the contents include the content of an entry, without naming another position for it. */
+    /**
+     * Whether the contents include the content of an entry, without naming another position for it.
+     */
     public boolean has(Fact.Append entry) {
         return parts.stream()
                 .anyMatch(part -> part.content().equals(entry.content())
@@ -72,7 +80,10 @@ public final class Contents extends SimpleDescriptionVisitor {
         return Optional.ofNullable(client);
     }
 
-    /** A key that is equal for all entries of one request: its client and serial, if named. The content alone may differ, as in Zab. */
+    /**
+     * A key that is equal for all entries of one request: its client and serial, if named. The
+     * content alone may differ, as in Zab.
+     */
     public static Object request(Fact.Apply apply) {
         Contents contents = new Contents(apply.content());
         return contents.client == null

@@ -22,7 +22,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Replays the {@link ClusterTimeline} to find which nodes got one change, and how each of them lost it. Stories read the results from the fields. */
+/**
+ * Replays the {@link ClusterTimeline} to find which nodes got one change, and how each of them lost
+ * it. Stories read the results from the fields.
+ */
 public final class Copies implements ClusterTimeline.Observer {
     private final Change change;
     private final Presence presence;
@@ -53,7 +56,10 @@ public final class Copies implements ClusterTimeline.Observer {
     /** The nodes' states at the last moment. */
     public final SortedMap<NodeId, ReplicaState> states;
 
-    /** Decides whether a node has the change. Stores with a log and stores with versions each have an implementation. */
+    /**
+     * Decides whether a node has the change. Stores with a log and stores with versions each have
+     * an implementation.
+     */
     public interface Presence {
         /** Sees a fact, before {@link #has} is asked about its node. */
         void take(Noted noted, ReplicaState state, boolean had);
@@ -156,7 +162,9 @@ public final class Copies implements ClusterTimeline.Observer {
 
     /** The holders that have the change itself, not only a write that overwrote it. */
     public List<NodeId> keepers() {
-        return holders.stream().filter(node -> isKeeper(Objects.requireNonNull(states.get(node)))).toList();
+        return holders.stream()
+                .filter(node -> isKeeper(Objects.requireNonNull(states.get(node))))
+                .toList();
     }
 
     private boolean isKeeper(ReplicaState holder) {

@@ -14,12 +14,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a node has a given log entry: the entry is in the node's log, or the node has executed it or installed a snapshot with it. */
+/**
+ * Decides whether a node has a given log entry: the entry is in the node's log, or the node has
+ * executed it or installed a snapshot with it.
+ */
 public final class EntryPresence implements Copies.Presence {
     private final Change change;
     private final Version entry;
 
-    /** The entry's content; null if unknown. It tells the entry from a later one that reuses its index and epoch after a loss on a disk. */
+    /**
+     * The entry's content; null if unknown. It tells the entry from a later one that reuses its
+     * index and epoch after a loss on a disk.
+     */
     private final @Nullable Described content;
 
     private final Set<NodeId> executed = new TreeSet<>();

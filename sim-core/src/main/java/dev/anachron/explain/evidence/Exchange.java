@@ -65,11 +65,15 @@ public record Exchange(
         long sentNanos = accounts.size() == 1
                 ? accounts.getFirst().atNanos()
                 : answeredNanos(operation, completed, trace);
-        Noted served =
-                accounts.stream().filter(account -> account.atNanos() <= sentNanos).reduce((_, later) -> later).orElse(null);
+        Noted served = accounts.stream()
+                .filter(account -> account.atNanos() <= sentNanos)
+                .reduce((_, later) -> later)
+                .orElse(null);
         long answeredNanos = served == null ? sentNanos : served.atNanos();
-        Sent asked =
-                requests.stream().filter(sent -> sent.atNanos() <= answeredNanos).reduce((_, later) -> later).orElse(null);
+        Sent asked = requests.stream()
+                .filter(sent -> sent.atNanos() <= answeredNanos)
+                .reduce((_, later) -> later)
+                .orElse(null);
         return new Exchange(asked, served, answeredNanos, completed);
     }
 

@@ -16,7 +16,10 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Looks up what the nodes of a run, or of one shard, had noted, sent, received and refused by some moment. */
+/**
+ * Looks up what the nodes of a run, or of one shard, had noted, sent, received and refused by some
+ * moment.
+ */
 public record NodeFacts(Dossier part) {
     /** The number of nodes in this shard. */
     public int nodes() {
@@ -73,7 +76,10 @@ public record NodeFacts(Dossier part) {
         return log;
     }
 
-    /** The message that a node was handling when it noted a fact; empty unless that message came from a node of this shard. */
+    /**
+     * The message that a node was handling when it noted a fact; empty unless that message came
+     * from a node of this shard.
+     */
     public Optional<Delivered> trigger(Noted noted) {
         return upTo(Delivered.class, noted.atNanos())
                 .filter(message -> message.number() == noted.cause())
@@ -97,7 +103,10 @@ public record NodeFacts(Dossier part) {
                 .anyMatch(crash -> crash.fromNanos() < untilNanos);
     }
 
-    /** The members of the cluster according to the deciding node's log; empty if no entry names them. */
+    /**
+     * The members of the cluster according to the deciding node's log; empty if no entry names
+     * them.
+     */
     public Optional<Members> members(Noted decision) {
         LogState log = before(decision, decision.node());
         for (long index = log.lastIndex(); index > 0; index--) {

@@ -8,7 +8,10 @@ import dev.anachron.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns the reasons that nodes recorded for refusing or waiting into claims. An instance collects refusals and groups them for a story. */
+/**
+ * Turns the reasons that nodes recorded for refusing or waiting into claims. An instance collects
+ * refusals and groups them for a story.
+ */
 public final class Reasons {
     private final List<Path.Refused> refusals = new ArrayList<>();
 
@@ -21,7 +24,10 @@ public final class Reasons {
                 .toList();
     }
 
-    /** The claim for one refusal or wait. {@code type} is the type of the refused message, or empty if there is none. */
+    /**
+     * The claim for one refusal or wait. {@code type} is the type of the refused message, or empty
+     * if there is none.
+     */
     public static Path.Repeated claim(Reason reason, String type) {
         Tally once = Tally.once(reason.atNanos(), reason.node(), reason.party());
         return reason.kind() == Reason.Kind.REFUSES
@@ -35,7 +41,10 @@ public final class Reasons {
         }
     }
 
-    /** The refusals, grouped and the most frequent first: by node and message type under the commonest reason, then across nodes with that reason. */
+    /**
+     * The refusals, grouped and the most frequent first: by node and message type under the
+     * commonest reason, then across nodes with that reason.
+     */
     public List<Path.Refused> refusals() {
 
         List<Path.Refused> byReason = Tally.sum(

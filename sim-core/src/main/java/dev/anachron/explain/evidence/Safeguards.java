@@ -11,11 +11,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Finds the refusal or wait by which nodes kept a promise, so that a story can say why this run held while another one broke. */
+/**
+ * Finds the refusal or wait by which nodes kept a promise, so that a story can say why this run
+ * held while another one broke.
+ */
 public final class Safeguards {
     private Safeguards() {}
 
-    /** The first refusal or wait of {@code run} that never occurs in {@code other}; empty unless both runs handled that input at the same moment. */
+    /**
+     * The first refusal or wait of {@code run} that never occurs in {@code other}; empty unless
+     * both runs handled that input at the same moment.
+     */
     public static Optional<Path> firstDifference(Trace run, Trace other) {
         Set<String> otherReasons = other.reasons().stream()
                 .map(Reason::why)

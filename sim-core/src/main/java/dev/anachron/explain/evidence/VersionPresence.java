@@ -22,13 +22,19 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a node of a leaderless store has a given change: one of the node's versions includes the change or overwrote it. */
+/**
+ * Decides whether a node of a leaderless store has a given change: one of the node's versions
+ * includes the change or overwrote it.
+ */
 public final class VersionPresence implements Copies.Presence {
     private final Change change;
     private final WriteOrder order;
     private final @Nullable Noted made;
 
-    /** The latest write of each version of the object. A disk that has lost a version may give its number to another write. */
+    /**
+     * The latest write of each version of the object. A disk that has lost a version may give its
+     * number to another write.
+     */
     private final Map<Version, Fact.Written> writes = new TreeMap<>();
 
     /** The versions that include the change. */
@@ -42,7 +48,10 @@ public final class VersionPresence implements Copies.Presence {
     /** By node, the latest version with which it had the change. */
     private final Map<NodeId, Version> lastHeld = new TreeMap<>();
 
-    /** The facts in which a node stored an older version after the change was made, each with the nodes that kept a hint of that version. */
+    /**
+     * The facts in which a node stored an older version after the change was made, each with the
+     * nodes that kept a hint of that version.
+     */
     public final Map<Noted, Set<NodeId>> older = new LinkedHashMap<>();
 
     private final Map<NodeId, ReplicaState> states = new TreeMap<>();

@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the story of repeated elections. For the first changes of leader, it tells why the leader stepped down and why its rival had not heard it. */
+/**
+ * Builds the story of repeated elections. For the first changes of leader, it tells why the leader
+ * stepped down and why its rival had not heard it.
+ */
 public record ElectionStory(StoryBuilder story, Interval time) {
     private static final int CHANGES_AT_MOST = 2;
 
@@ -53,7 +56,10 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                         changes));
     }
 
-    /** The silence that made a follower stand against this leader, if the leader's own disk or work caused it. */
+    /**
+     * The silence that made a follower stand against this leader, if the leader's own disk or work
+     * caused it.
+     */
     Stream<Claim> ownSilence(RoleSpan led) {
         return story.timeline()
                 .leaderships(led.fromNanos() + 1)
@@ -104,7 +110,10 @@ public record ElectionStory(StoryBuilder story, Interval time) {
         return new Stretch(new Interval(beganNanos, next.fromNanos()), claims);
     }
 
-    /** The timer that made a rival begin its last unbroken series of candidacies against this leader. */
+    /**
+     * The timer that made a rival begin its last unbroken series of candidacies against this
+     * leader.
+     */
     private Optional<TimerFired> candidacyTimer(NodeId rival, RoleSpan leader, RoleSpan next) {
         long untilNanos = leader.ended() instanceof Noted
                 ? Math.min(leader.toNanos(), next.fromNanos())
@@ -167,7 +176,10 @@ public record ElectionStory(StoryBuilder story, Interval time) {
         return StretchStory.stopped(story, List.of(led.node()), interval).map(Claim.class::cast);
     }
 
-    /** What kept the leader from sending its next message to a node; null if that was not the leader's own doing. */
+    /**
+     * What kept the leader from sending its next message to a node; null if that was not the
+     * leader's own doing.
+     */
     private @Nullable Part delay(NodeId leader, NodeId node, long sinceNanos) {
         CriticalPaths paths = new CriticalPaths(story.timeline());
         for (TraceEvent event : story.trace().events()) {

@@ -40,7 +40,10 @@ record NodeWaits(StoryBuilder story) {
     /** A wait lasts until its node gives the party another reason, changes its role, or stops. */
     private record Wait(Reason reason, Interval time) {}
 
-    /** The roll calls of the longest waits in a stretch, one for each reason. Only waits that began at or after {@code sinceNanos} count. */
+    /**
+     * The roll calls of the longest waits in a stretch, one for each reason. Only waits that began
+     * at or after {@code sinceNanos} count.
+     */
     List<RollCall> longest(long sinceNanos, Interval stretch, Predicate<Reason> wanted) {
         List<Wait> waits = new ArrayList<>();
         Map<List<NodeId>, Reason> ongoing = new LinkedHashMap<>();
@@ -80,7 +83,10 @@ record NodeWaits(StoryBuilder story) {
         return relevant;
     }
 
-    /** If two nodes wait for each other and refuse for different reasons, the roll call of the other node, so that the story tells both sides. */
+    /**
+     * If two nodes wait for each other and refuse for different reasons, the roll call of the other
+     * node, so that the story tells both sides.
+     */
     private Optional<RollCall> otherSide(RollCall call, List<Wait> waits, List<Reason> reasons) {
         return onlyRefusal(call)
                 .flatMap(refusal -> waits.stream()
@@ -96,8 +102,9 @@ record NodeWaits(StoryBuilder story) {
 
     /** The refusal in a round that got too few answers, unless there were several. */
     private static Optional<Peer> onlyRefusal(RollCall call) {
-        List<Peer> refusals =
-                call.peers().stream().filter(peer -> peer.fate() == ReplyStatus.REFUSED).toList();
+        List<Peer> refusals = call.peers().stream()
+                .filter(peer -> peer.fate() == ReplyStatus.REFUSED)
+                .toList();
         return call.tooFew() && refusals.size() == 1
                 ? Optional.of(refusals.getFirst())
                 : Optional.empty();
@@ -109,7 +116,9 @@ record NodeWaits(StoryBuilder story) {
                 .flatMap(shortened -> rollCall(shortened, reasons));
     }
 
-    /** Adds the part of a wait that lies in the stretch. Does nothing for other reasons than waits. */
+    /**
+     * Adds the part of a wait that lies in the stretch. Does nothing for other reasons than waits.
+     */
     private void addWait(
             @Nullable Reason reason, long untilNanos, Interval stretch, List<Wait> waits) {
         if (reason == null
@@ -135,7 +144,10 @@ record NodeWaits(StoryBuilder story) {
         }
     }
 
-    /** The roll call of a wait; empty if it explains nothing. It covers the messages sent when the wait began, and a leader's later requests. */
+    /**
+     * The roll call of a wait; empty if it explains nothing. It covers the messages sent when the
+     * wait began, and a leader's later requests.
+     */
     private Optional<RollCall> rollCall(Wait wait, List<Reason> reasons) {
         Reason reason = wait.reason;
         RoleSpan role = story.timeline().role(reason.node(), wait.time.fromNanos());
@@ -190,7 +202,10 @@ record NodeWaits(StoryBuilder story) {
                 tooFew));
     }
 
-    /** Whether the step that began to wait for a party also began a round of its own, as in Paxos. Its messages then explain the wait only if they fail. */
+    /**
+     * Whether the step that began to wait for a party also began a round of its own, as in Paxos.
+     * Its messages then explain the wait only if they fail.
+     */
     private static boolean beganOwnRound(Reason wait, List<Reason> reasons) {
         return !wait.party().equals(wait.node())
                 && reasons.stream()
@@ -199,7 +214,10 @@ record NodeWaits(StoryBuilder story) {
                                 && reason.needed() > 0);
     }
 
-    /** Ends a wait when the node answered the waiting party, or when it applied an entry before the stretch began. */
+    /**
+     * Ends a wait when the node answered the waiting party, or when it applied an entry before the
+     * stretch began.
+     */
     private Wait upToAnswer(Wait wait) {
         Reason reason = wait.reason;
         long fromNanos = wait.time.fromNanos();
@@ -220,7 +238,10 @@ record NodeWaits(StoryBuilder story) {
                 .orElse(wait);
     }
 
-    /** The peers that may have answered a leader's earlier requests for this wait. Their answers still count after the client has retried. */
+    /**
+     * The peers that may have answered a leader's earlier requests for this wait. Their answers
+     * still count after the client has retried.
+     */
     private List<Peer> earlierAnswers(
             Wait wait, List<Reason> reasons, RoleSpan role, Set<String> requestTypes) {
         Reason first = reasons.stream()
@@ -243,7 +264,10 @@ record NodeWaits(StoryBuilder story) {
                         .toList();
     }
 
-    /** The types of the messages that a leader has sent as it began to wait for answers. Others, such as a mere heartbeat, ask for none. */
+    /**
+     * The types of the messages that a leader has sent as it began to wait for answers. Others,
+     * such as a mere heartbeat, ask for none.
+     */
     private Set<String> askingTypes(NodeId leader, long untilNanos) {
         BitSet handlers = new BitSet();
         Reasons.between(story.trace(), 0, untilNanos).stream()

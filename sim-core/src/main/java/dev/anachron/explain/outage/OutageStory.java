@@ -121,7 +121,10 @@ public record OutageStory(
                                 request.ok() && request.returnedNanos() >= time.toNanos());
     }
 
-    /** The request that waited over a quarter longer than the outage lasted. Answers to later requests can end an outage before it returns. */
+    /**
+     * The request that waited over a quarter longer than the outage lasted. Answers to later
+     * requests can end an outage before it returns.
+     */
     private Optional<Outlasted> outlasting() {
         return requests()
                 .filter(request -> time.contains(request.invokedNanos()))
@@ -145,7 +148,10 @@ public record OutageStory(
                 && request.returnedNanos() == time.toNanos();
     }
 
-    /** Follows the request that waited longest in a stretch, on the connection that this request used. */
+    /**
+     * Follows the request that waited longest in a stretch, on the connection that this request
+     * used.
+     */
     private Stretch tell(Interval stretch) {
         ToLongFunction<Operation> waited = operation ->
                 stretch.overlapNanos(operation.invokedNanos(), operation.returnedNanos());
@@ -161,7 +167,10 @@ public record OutageStory(
                 .tell(longest);
     }
 
-    /** Whether most of the time went to retries during a failover. A client retries until a new leader can answer, so its timer is only a symptom. */
+    /**
+     * Whether most of the time went to retries during a failover. A client retries until a new
+     * leader can answer, so its timer is only a symptom.
+     */
     private boolean retriedDuringFailover(TimeSpent spent) {
         CriticalPaths.Part longest = spent.parts().getFirst();
         Interval secondHalf = new Interval(time.toNanos() - time.nanos() / 2, time.toNanos());
@@ -171,7 +180,10 @@ public record OutageStory(
                         .anyMatch(led -> secondHalf.contains(led.fromNanos()));
     }
 
-    /** The longest stretch for each reason, ordered by the total time of that reason. A wait in a queue is one stretch. */
+    /**
+     * The longest stretch for each reason, ordered by the total time of that reason. A wait in a
+     * queue is one stretch.
+     */
     public List<Stretch> stretches(boolean queued) {
         ClusterTimeline timeline = story.timeline();
         long[] cuts = Stream.of(timeline.faults(), timeline.stops(), timeline.leaderships())
@@ -241,7 +253,10 @@ public record OutageStory(
         return found.stream().filter(spent -> operation.latencyNanos() > 0).findFirst();
     }
 
-    /** Whether the story has this roll call already. Two stretches may call the roll of the same requests. */
+    /**
+     * Whether the story has this roll call already. Two stretches may call the roll of the same
+     * requests.
+     */
     private boolean repeats(Claim claim) {
         return claim instanceof RollCall call
                 && story.steps()
@@ -251,7 +266,10 @@ public record OutageStory(
                                 && earlier.what().equals(call.what()));
     }
 
-    /** Tells why the leader stepped down, if it did. It may have done so before the client asked, but after its last answer. */
+    /**
+     * Tells why the leader stepped down, if it did. It may have done so before the client asked,
+     * but after its last answer.
+     */
     private void tellSteppingDown() {
         long sinceNanos = requests()
                 .filter(Operation::ok)
@@ -278,7 +296,10 @@ public record OutageStory(
                 });
     }
 
-    /** Tells of the last request that the client gave up. A client that waits out its timeout makes the outage outlast the fault. */
+    /**
+     * Tells of the last request that the client gave up. A client that waits out its timeout makes
+     * the outage outlast the fault.
+     */
     private void tellGivingUp() {
         // An open client asks again while a request waits.
         boolean isOpenClient =
@@ -295,7 +316,10 @@ public record OutageStory(
                         new ReplicationClaim.GaveUp(operation.returnedNanos(), operation)));
     }
 
-    /** The numbers of the inputs whose messages came from candidates. Only a refusal of such a message is a refused vote. */
+    /**
+     * The numbers of the inputs whose messages came from candidates. Only a refusal of such a
+     * message is a refused vote.
+     */
     private Set<Integer> candidatesRequests() {
         Set<NodeId> candidates = new LinkedHashSet<>();
         Set<Long> underWay = new LinkedHashSet<>();
@@ -333,7 +357,10 @@ public record OutageStory(
         return inputs;
     }
 
-    /** Tells of the candidacies and new leaders. An election that began after the answer had left did not delay it. */
+    /**
+     * Tells of the candidacies and new leaders. An election that began after the answer had left
+     * did not delay it.
+     */
     private void tellElections(long answeredNanos) {
         List<RoleSpan> standing = story.timeline().roles().stream()
                 .filter(role -> role.role().stands() && time.contains(role.fromNanos()))
@@ -389,7 +416,10 @@ public record OutageStory(
         StoryBuilder.last(leaders, 2).forEach(led -> story.state(led.began()));
     }
 
-    /** The name of the shard that did not answer. A story of transactions covers all shards, of which only one may have been silent. */
+    /**
+     * The name of the shard that did not answer. A story of transactions covers all shards, of
+     * which only one may have been silent.
+     */
     private String shard() {
         return story.part.parts().stream()
                 .filter(part -> Outages.all(part).stream()

@@ -53,7 +53,10 @@ final class RollCalls {
     /** By peer, the serial of the latest request whose result the caller has got from it. */
     private final Map<NodeId, Long> lastDone = new TreeMap<>();
 
-    /** The ids of messages that repeat a request to a peer whose result has already arrived, as in PBFT. */
+    /**
+     * The ids of messages that repeat a request to a peer whose result has already arrived, as in
+     * PBFT.
+     */
     private final Set<Long> needlessIds = new TreeSet<>();
 
     /** One message of the caller, and what became of it and of its answer. */
@@ -74,7 +77,10 @@ final class RollCalls {
 
         boolean answered;
 
-        /** The longest part of the delay. Set once the message, its handler or its answer has turned out to be late. */
+        /**
+         * The longest part of the delay. Set once the message, its handler or its answer has turned
+         * out to be late.
+         */
         @Nullable
         Part delay;
 
@@ -83,7 +89,10 @@ final class RollCalls {
         }
     }
 
-    /** Reads the trace, and follows the wanted ones of the messages that the caller sent in this time. */
+    /**
+     * Reads the trace, and follows the wanted ones of the messages that the caller sent in this
+     * time.
+     */
     RollCalls(StoryBuilder story, NodeId caller, Interval time, Predicate<Sent> wanted) {
         this.story = story;
         this.caller = caller;
@@ -258,7 +267,9 @@ final class RollCalls {
                 fate.compareTo(ReplyStatus.LATE) > 0 ? resumed(call) : null);
     }
 
-    /** The fault behind a disturbance; null if the disturbance did not decide the message's fate. */
+    /**
+     * The fault behind a disturbance; null if the disturbance did not decide the message's fate.
+     */
     private @Nullable FaultChanged blamedFault(ReplyStatus fate, Disturbance disturbance) {
         boolean harmless = fate == ReplyStatus.ANSWERED
                 || fate == ReplyStatus.RECEIVED
@@ -266,7 +277,10 @@ final class RollCalls {
         return harmless ? null : story.faults().strike(disturbance.fault());
     }
 
-    /** The end of a pause that delayed the peer's reaction; null if there was none. Without it, the story would show a paused peer acting. */
+    /**
+     * The end of a pause that delayed the peer's reaction; null if there was none. Without it, the
+     * story would show a paused peer acting.
+     */
     private @Nullable ProcessChanged resumed(Call call) {
         TraceEvent acted = call.reply != null && call.reply.atNanos() <= time.toNanos()
                 ? call.reply
@@ -323,7 +337,10 @@ final class RollCalls {
         List<Peer> peers = new RollCalls(story, leader, time, sent -> unasked.remove(sent.to()))
                 .peers(_ -> false);
         return new RollCall(
-                peers.stream().mapToLong(peer -> peer.message().atNanos()).min().orElse(time.fromNanos()),
+                peers.stream()
+                        .mapToLong(peer -> peer.message().atNanos())
+                        .min()
+                        .orElse(time.fromNanos()),
                 time.toNanos(),
                 leader,
                 "",

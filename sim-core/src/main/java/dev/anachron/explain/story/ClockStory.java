@@ -8,7 +8,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 
-/** Builds the story of two events whose logical times do not fit the happened-before relation, with the last events of both nodes. */
+/**
+ * Builds the story of two events whose logical times do not fit the happened-before relation, with
+ * the last events of both nodes.
+ */
 public final class ClockStory {
     private static final int EVENTS_PER_NODE = 3;
 

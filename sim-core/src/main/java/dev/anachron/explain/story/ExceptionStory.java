@@ -11,7 +11,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 
-/** The story of an exception in a node: what the node did last, and the input that it could not handle. */
+/**
+ * The story of an exception in a node: what the node did last, and the input that it could not
+ * handle.
+ */
 final class ExceptionStory {
 
     private ExceptionStory() {}

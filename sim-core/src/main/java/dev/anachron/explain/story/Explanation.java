@@ -57,7 +57,10 @@ public final class Explanation {
 
     private Explanation() {}
 
-    /** The claims of the story in the order of time, with the conclusions at the end; empty if there is nothing to tell. */
+    /**
+     * The claims of the story in the order of time, with the conclusions at the end; empty if there
+     * is nothing to tell.
+     */
     public static List<Claim> of(Verdict verdict, Dossier run) {
         Violation violation = Violations.of(verdict, run);
         List<Claim> claims = new ArrayList<>(TransactionStories.of(violation, run));

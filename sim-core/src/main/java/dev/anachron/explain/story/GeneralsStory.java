@@ -23,7 +23,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the story of a wrong decision of Byzantine generals: who altered the order, and what each lieutenant had heard. */
+/**
+ * Builds the story of a wrong decision of Byzantine generals: who altered the order, and what each
+ * lieutenant had heard.
+ */
 final class GeneralsStory {
     private final StoryBuilder story;
     private final long instance;
@@ -81,7 +84,10 @@ final class GeneralsStory {
         return story.end(sent.getFirst().atNanos(), endNanos, FactStory.conclusion(decisions));
     }
 
-    /** Tells the first lie of each lieutenant. One who has decided passes nothing on any more, which is no lie. */
+    /**
+     * Tells the first lie of each lieutenant. One who has decided passes nothing on any more, which
+     * is no lie.
+     */
     private void tellTraitors(long untilNanos) {
         int maxPathLength = story.trace()
                 .of(Sent.class)
@@ -97,7 +103,8 @@ final class GeneralsStory {
         }
         Set<NodeId> toldTraitors = new TreeSet<>();
         for (Delivered heard : delivered) {
-            List<NodeId> path = Stream.concat(path(heard.message()).stream(), Stream.of(heard.to())).toList();
+            List<NodeId> path = Stream.concat(path(heard.message()).stream(), Stream.of(heard.to()))
+                    .toList();
             long doneNanos = decidedNanos.getOrDefault(heard.to(), untilNanos);
             if (path.size() <= maxPathLength && heard.atNanos() < Math.min(untilNanos, doneNanos)) {
                 GeneralsClaim.Passed passed = passed(heard.atNanos(), path, heard);
@@ -110,7 +117,8 @@ final class GeneralsStory {
 
     private GeneralsClaim.Passed passed(
             long atNanos, List<NodeId> path, @Nullable Delivered heard) {
-        List<Sent> orders = sent.stream().filter(sent -> path(sent.message()).equals(path)).toList();
+        List<Sent> orders =
+                sent.stream().filter(sent -> path(sent.message()).equals(path)).toList();
         List<NodeId> omitted =
                 allBut(Stream.concat(path.stream(), orders.stream().map(Sent::to)));
         return new GeneralsClaim.Passed(atNanos, path.getLast(), instance, heard, orders, omitted);
@@ -126,8 +134,9 @@ final class GeneralsStory {
                 deeper |= letter.number() < decision.cause();
             }
         }
-        List<Delivered> reports =
-                bySender.values().stream().filter(delivered -> delivered.number() < decision.cause()).toList();
+        List<Delivered> reports = bySender.values().stream()
+                .filter(delivered -> delivered.number() < decision.cause())
+                .toList();
         List<NodeId> silent = allBut(
                 Stream.concat(Stream.of(decision.node()), reports.stream().map(Delivered::from)));
         return new GeneralsClaim.Decided(
@@ -141,7 +150,9 @@ final class GeneralsStory {
 
     private List<NodeId> allBut(Stream<NodeId> generals) {
         List<NodeId> excluded = generals.toList();
-        return story.part.shard().nodes().stream().filter(node -> !excluded.contains(node)).toList();
+        return story.part.shard().nodes().stream()
+                .filter(node -> !excluded.contains(node))
+                .toList();
     }
 
     private static List<NodeId> path(Message order) {

@@ -14,7 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the worst case of a broken promise, such as the stalest read. It is added as a remark, since the story tells only the first case. */
+/**
+ * Finds the worst case of a broken promise, such as the stalest read. It is added as a remark,
+ * since the story tells only the first case.
+ */
 public final class LargestBreach {
     private LargestBreach() {}
 

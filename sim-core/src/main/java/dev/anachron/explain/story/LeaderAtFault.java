@@ -14,12 +14,17 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Inserts a step into a finished story that names the leader at the time of the first fault, if the leader matters and no step names it yet. */
+/**
+ * Inserts a step into a finished story that names the leader at the time of the first fault, if the
+ * leader matters and no step names it yet.
+ */
 record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
 
     /** Adds at most one step, just before the fault. */
     static void insertInto(List<Claim> story, Dossier run) {
-        story.stream().filter(LeaderAtFault::beginsFault).findFirst()
+        story.stream()
+                .filter(LeaderAtFault::beginsFault)
+                .findFirst()
                 .ifPresent(fault -> new LeaderAtFault(story, fault, run).insert());
     }
 
@@ -43,7 +48,9 @@ record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
                         role -> story.add(story.indexOf(fault), new EventClaim.Led(atNanos, role)));
     }
 
-    /** The leaderships of the same shard in later epochs, and those of other nodes in the same one. */
+    /**
+     * The leaderships of the same shard in later epochs, and those of other nodes in the same one.
+     */
     private Stream<RoleSpan> rivals(RoleSpan led) {
         Shards shards = run.trace().shards();
         return run.timeline().leaderships().stream()

@@ -22,7 +22,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Builds the story of a storm, a flood of messages or timers that does not end: the faults before it, its loop, and whether clients were served. */
+/**
+ * Builds the story of a storm, a flood of messages or timers that does not end: the faults before
+ * it, its loop, and whether clients were served.
+ */
 public final class StormStory {
 
     /** The loop is sought this many events into the storm, when it has settled. */
@@ -70,7 +73,10 @@ public final class StormStory {
         return Optional.empty();
     }
 
-    /** The name of the commonest timer. The storm names its class, which a trace on disk does not keep. */
+    /**
+     * The name of the commonest timer. The storm names its class, which a trace on disk does not
+     * keep.
+     */
     private static String timer(Storm storm, Trace trace) {
         Map<String, Integer> counts = new TreeMap<>();
         trace.of(TimerFired.class)

@@ -62,7 +62,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
             TransactionClaim.SkewedSnapshot.class,
             TransactionClaim.SplitSnapshot.class);
 
-    /** The wordings, the longest first; the last has one sentence. With {@code withRules}, they may add a node's rule or a clock error. */
+    /**
+     * The wordings, the longest first; the last has one sentence. With {@code withRules}, they may
+     * add a node's rule or a clock error.
+     */
     Stream<Cause> wordings(boolean withRules) {
         Claim mechanism = mechanism().orElse(null);
         List<Cause> full = mechanism == null ? List.of() : wordings(mechanism);
@@ -137,7 +140,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 disjoint);
     }
 
-    /** The claim that shows the mechanism best. A power cut lets nodes forget their votes, too, but the lost write is what matters. */
+    /**
+     * The claim that shows the mechanism best. A power cut lets nodes forget their votes, too, but
+     * the lost write is what matters.
+     */
     private Optional<Claim> mechanism() {
         return Stream.<Claim>concat(
                         story.all(ReplicationClaim.Gone.class)
@@ -162,7 +168,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .isPresent();
     }
 
-    /** The node in a claim that missed a write or an election because of a fault; empty if there is none. */
+    /**
+     * The node in a claim that missed a write or an election because of a fault; empty if there is
+     * none.
+     */
     private Optional<NodeId> uninformed(Claim claim) {
         List<NodeId> nodes = switch (claim) {
             case EventClaim.Unaware unaware -> List.of(unaware.own().node());
@@ -224,7 +233,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         return QUOTED_CLAIMS.stream().anyMatch(kind -> kind.isInstance(claim));
     }
 
-    /** {@code " from n2"} if the story's only fault cut the link between this node and n2; otherwise empty. */
+    /**
+     * {@code " from n2"} if the story's only fault cut the link between this node and n2; otherwise
+     * empty.
+     */
     private String onlyLink(NodeId node) {
         return story.all(EventClaim.Fault.class)
                 .map(fault -> fault.event().description())
@@ -239,7 +251,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .orElse("");
     }
 
-    /** A sentence that says which fault hit a node, and then what the node did: "n1 was cut off, and ...". */
+    /**
+     * A sentence that says which fault hit a node, and then what the node did: "n1 was cut off, and
+     * ...".
+     */
     private String withFault(NodeId node, String action) {
         // Name the senders, since the partition may have isolated them and not this node.
         List<NodeId> senders = story.all(Path.Messages.class)
@@ -302,7 +317,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .orElse(List.of(ranked));
     }
 
-    /** The sentence about the peers that did not answer; empty unless the wait had too few answers, since only then is it a cause by itself. */
+    /**
+     * The sentence about the peers that did not answer; empty unless the wait had too few answers,
+     * since only then is it a cause by itself.
+     */
     private String missingPeers(RollCall call) {
         Map<String, List<NodeId>> byState = new LinkedHashMap<>();
         call.peers().stream()

@@ -15,7 +15,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 
-/** Turns each {@link Conclusion} into the last sentence of its story, for the {@link Narrator}. {@code say} supplies the names of parties and values. */
+/**
+ * Turns each {@link Conclusion} into the last sentence of its story, for the {@link Narrator}.
+ * {@code say} supplies the names of parties and values.
+ */
 record ConclusionSentences(Notation say) {
     String sentence(Conclusion conclusion) {
         return switch (conclusion) {

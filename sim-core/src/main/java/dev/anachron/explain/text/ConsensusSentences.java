@@ -39,7 +39,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.stream.Stream;
 
-/** Turns each {@link ConsensusClaim} into a sentence, for the {@link Narrator}. {@code say} supplies the names of nodes, entries and epochs. */
+/**
+ * Turns each {@link ConsensusClaim} into a sentence, for the {@link Narrator}. {@code say} supplies
+ * the names of nodes, entries and epochs.
+ */
 record ConsensusSentences(Notation say) {
     String sentence(ConsensusClaim claim) {
         return switch (claim) {
@@ -173,7 +176,10 @@ record ConsensusSentences(Notation say) {
         };
     }
 
-    /** The words for a reply that must not count. They say "counted" only if the node decided while handling it, and otherwise "got". */
+    /**
+     * The words for a reply that must not count. They say "counted" only if the node decided while
+     * handling it, and otherwise "got".
+     */
     private String miscounted(Miscounted wrong) {
         return (wrong.decided() ? " counted " : " got ")
                 + say.message(wrong.reply())
@@ -271,7 +277,10 @@ record ConsensusSentences(Notation say) {
         return say.era() + " " + epoch;
     }
 
-    /** {@code " (2 of 5 nodes)"}, with the prefix after the bracket; empty if the run has fewer than two nodes. */
+    /**
+     * {@code " (2 of 5 nodes)"}, with the prefix after the bracket; empty if the run has fewer than
+     * two nodes.
+     */
     private static String share(String prefix, int count, int nodes) {
         return nodes < 2 ? "" : " (" + prefix + share(count, nodes) + ")";
     }

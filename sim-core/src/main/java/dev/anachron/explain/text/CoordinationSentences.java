@@ -11,7 +11,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Objects;
 
-/** Turns each {@link CoordinationClaim}, about locks, sessions and watches, into a sentence. {@code say} supplies the names of parties. */
+/**
+ * Turns each {@link CoordinationClaim}, about locks, sessions and watches, into a sentence.
+ * {@code say} supplies the names of parties.
+ */
 record CoordinationSentences(Notation say) {
     String sentence(CoordinationClaim claim) {
         return switch (claim) {

@@ -18,7 +18,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 
-/** Turns each {@link EventClaim} into a sentence, such as "n1 crashed." {@code say} supplies the names of parties and records whom a sentence names. */
+/**
+ * Turns each {@link EventClaim} into a sentence, such as "n1 crashed." {@code say} supplies the
+ * names of parties and records whom a sentence names.
+ */
 record EventSentences(Notation say) {
     String sentence(EventClaim event) {
         return switch (event) {

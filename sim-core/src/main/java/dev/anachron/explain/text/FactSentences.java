@@ -10,7 +10,10 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.Znodes;
 import dev.anachron.trace.TraceEvent.Noted;
 
-/** Turns a fact that a node noted into a sentence without its full stop, such as "n1 became leader". {@code say} supplies the names. */
+/**
+ * Turns a fact that a node noted into a sentence without its full stop, such as "n1 became leader".
+ * {@code say} supplies the names.
+ */
 record FactSentences(Notation say) {
     String sentence(Noted noted) {
         Fact fact = noted.fact();

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Turns each {@link GeneralsClaim}, about an order or a decision, into sentences. {@code say} supplies the names of the generals. */
+/**
+ * Turns each {@link GeneralsClaim}, about an order or a decision, into sentences. {@code say}
+ * supplies the names of the generals.
+ */
 record GeneralsSentences(Notation say) {
     String sentence(GeneralsClaim claim) {
         return switch (claim) {
@@ -57,7 +60,10 @@ record GeneralsSentences(Notation say) {
                 + rule(decided).map(rule -> " " + rule + ".").orElse("");
     }
 
-    /** How a lieutenant decided; empty if he followed the majority, or if reports of reports counted. */
+    /**
+     * How a lieutenant decided; empty if he followed the majority, or if reports of reports
+     * counted.
+     */
     private Optional<String> rule(GeneralsClaim.Decided decided) {
         if (decided.deeper()
                 || decided.majority().equals(Optional.of(decided.chosen().value()))) {
@@ -76,7 +82,10 @@ record GeneralsSentences(Notation say) {
                                 : ""));
     }
 
-    /** Groups the parties by the order that they got or gave: {@code "attack" to n2 and n3; nothing to n4}. */
+    /**
+     * Groups the parties by the order that they got or gave:
+     * {@code "attack" to n2 and n3; nothing to n4}.
+     */
     private <E> String byPlan(
             List<E> events,
             Function<E, Message> message,

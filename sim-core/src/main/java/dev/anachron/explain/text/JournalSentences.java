@@ -29,7 +29,10 @@ import dev.anachron.spi.internal.TransactionStep.Waited;
 
 import java.util.List;
 
-/** Turns each step in the journal of transactions into a sentence without its full stop, such as "T1 (ann) committed". */
+/**
+ * Turns each step in the journal of transactions into a sentence without its full stop, such as "T1
+ * (ann) committed".
+ */
 record JournalSentences(Notation say) {
     String sentence(TransactionStepClaim claim) {
         TransactionStep step = claim.step();

@@ -24,11 +24,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts the claims of one story into words. No other code words a story, and no code reads these sentences. */
+/**
+ * Puts the claims of one story into words. No other code words a story, and no code reads these
+ * sentences.
+ */
 public final class Narrator {
     private final Notation notation;
 
-    /** A narrator tells one story about this run. Each notation is explained where it first occurs. */
+    /**
+     * A narrator tells one story about this run. Each notation is explained where it first occurs.
+     */
     public Narrator(Dossier run) {
         this.notation = new Notation(run);
     }
@@ -68,7 +73,10 @@ public final class Narrator {
         };
     }
 
-    /** Whether the sentence of a claim names a log entry by its number, such as {@code 9@1}, a notation that only the full story explains. */
+    /**
+     * Whether the sentence of a claim names a log entry by its number, such as {@code 9@1}, a
+     * notation that only the full story explains.
+     */
     boolean namesEntry(Claim claim) {
         notation.beginSentence();
         words(claim);
@@ -77,7 +85,9 @@ public final class Narrator {
 
     /** Some claims as one paragraph. */
     public String paragraph(List<? extends Claim> claims) {
-        return claims.stream().map(claim -> sentence(claim).text()).collect(Collectors.joining(" "));
+        return claims.stream()
+                .map(claim -> sentence(claim).text())
+                .collect(Collectors.joining(" "));
     }
 
     /**

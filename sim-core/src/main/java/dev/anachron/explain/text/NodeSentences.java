@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Turns each {@link NodeClaim} into a sentence, for the {@link Narrator}. {@code say} supplies the names of parties and operations. */
+/**
+ * Turns each {@link NodeClaim} into a sentence, for the {@link Narrator}. {@code say} supplies the
+ * names of parties and operations.
+ */
 record NodeSentences(Notation say) {
     String sentence(NodeClaim claim) {
         return switch (claim) {
@@ -90,7 +93,9 @@ record NodeSentences(Notation say) {
 
     private String loop(NodeClaim.Loop loop) {
         List<Input> inputs = loop.inputs();
-        return inputs.subList(0, inputs.size() - 1).stream().map(this::input).collect(Collectors.joining(" led to "))
+        return inputs.subList(0, inputs.size() - 1).stream()
+                        .map(this::input)
+                        .collect(Collectors.joining(" led to "))
                 + (inputs.size() > 2 ? ", which" : "") + " led to "
                 + input(inputs.getLast()) + " again, "
                 + (loop.atNanos() == inputs.getFirst().atNanos()

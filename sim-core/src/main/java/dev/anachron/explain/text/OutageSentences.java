@@ -31,7 +31,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns each {@link OutageClaim} into a sentence without its full stop, for the {@link Narrator}. {@code say} supplies the names of parties. */
+/**
+ * Turns each {@link OutageClaim} into a sentence without its full stop, for the {@link Narrator}.
+ * {@code say} supplies the names of parties.
+ */
 record OutageSentences(Notation say) {
     private static final int PARTS_AT_MOST = 4;
 
@@ -259,7 +262,10 @@ record OutageSentences(Notation say) {
         };
     }
 
-    /** The words for the longest part of a delay. A delay at the peer itself, or on its link, needs no names. */
+    /**
+     * The words for the longest part of a delay. A delay at the peer itself, or on its link, needs
+     * no names.
+     */
     private String delay(Part delay, Peer peer, boolean many) {
         String length = SimTime.length(delay.nanos()) + (many ? " each" : "");
         boolean atPeer = delay.parties().contains(peer.node());

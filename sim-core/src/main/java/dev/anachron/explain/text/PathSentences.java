@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns each {@link Path} claim into a sentence: what became of messages, and what nodes refused or waited for. {@code say} supplies the names. */
+/**
+ * Turns each {@link Path} claim into a sentence: what became of messages, and what nodes refused or
+ * waited for. {@code say} supplies the names.
+ */
 record PathSentences(Notation say) {
     String sentence(Path path) {
         String until = SimTime.moment(path.untilNanos()).equals(SimTime.moment(path.atNanos()))
@@ -59,7 +62,10 @@ record PathSentences(Notation say) {
         };
     }
 
-    /** The words that follow the count: "requests from c1 to n1 were lost". {@code mutual} means that senders and receivers are the same parties. */
+    /**
+     * The words that follow the count: "requests from c1 to n1 were lost". {@code mutual} means
+     * that senders and receivers are the same parties.
+     */
     private String messages(Path.Messages messages, boolean mutual) {
         boolean undirected = mutual
                 && messages.by().size() > 1

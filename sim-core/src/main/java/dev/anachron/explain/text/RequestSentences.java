@@ -7,7 +7,10 @@ import dev.anachron.base.Value;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.history.Operation;
 
-/** Turns the claims about one request, such as its retries and the answers that its client counted, into sentences. {@code say} supplies names. */
+/**
+ * Turns the claims about one request, such as its retries and the answers that its client counted,
+ * into sentences. {@code say} supplies names.
+ */
 record RequestSentences(Notation say) {
 
     String sentence(ReplicationClaim.OfRequest claim) {

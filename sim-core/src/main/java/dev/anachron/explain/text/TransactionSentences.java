@@ -46,7 +46,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Turns each {@link TransactionClaim} into a sentence, for the {@link Narrator}. {@link JournalSentences} words the single steps. */
+/**
+ * Turns each {@link TransactionClaim} into a sentence, for the {@link Narrator}.
+ * {@link JournalSentences} words the single steps.
+ */
 final class TransactionSentences {
 
     private final Notation say;
@@ -154,7 +157,10 @@ final class TransactionSentences {
         };
     }
 
-    /** {@code (write skew)} or {@code (a lost update)}, the two cycles of two transactions that textbooks name; empty for others. */
+    /**
+     * {@code (write skew)} or {@code (a lost update)}, the two cycles of two transactions that
+     * textbooks name; empty for others.
+     */
     private static String textbookName(List<Dependency> cycle) {
         List<Dependency> misses = cycle.stream()
                 .filter(edge -> edge.kind() == Dependency.Kind.MISSED)
@@ -171,7 +177,10 @@ final class TransactionSentences {
         return misses.size() == 2 ? " (write skew)" : lost ? " (a lost update)" : "";
     }
 
-    /** The words for the order that does not exist. A cycle that needs real time may still be serializable. */
+    /**
+     * The words for the order that does not exist. A cycle that needs real time may still be
+     * serializable.
+     */
     private static String noOrder(NoSerialOrder order) {
         return "no serial order"
                 + (order.cycle().stream().anyMatch(edge -> edge.kind() == Dependency.Kind.EARLIER)
@@ -200,7 +209,10 @@ final class TransactionSentences {
         return String.join(", ", all.subList(0, all.size() - 1)) + ", and " + all.getLast();
     }
 
-    /** Why a read missed a write: it used an older snapshot, or its isolation level took no lasting lock. */
+    /**
+     * Why a read missed a write: it used an older snapshot, or its isolation level took no lasting
+     * lock.
+     */
     private static String whyMissed(Missed missed) {
         String reader = missed.read().who().name();
         String writer = missed.write().who().name();

@@ -12,7 +12,10 @@ import dev.anachron.spi.Fact;
 
 import java.util.List;
 
-/** Turns the claims about version numbers, timestamps and quorums into sentences. {@code say} supplies the names of parties and writes. */
+/**
+ * Turns the claims about version numbers, timestamps and quorums into sentences. {@code say}
+ * supplies the names of parties and writes.
+ */
 record VersionSentences(Notation say) {
     /** Moments are rounded to milliseconds, so a difference of one shows nothing. */
     private static final long VISIBLE_DELAY_NANOS = 2 * SimTime.MILLI;
@@ -29,7 +32,9 @@ record VersionSentences(Notation say) {
             case ReplicationClaim.Confirmed confirmed -> confirmed(confirmed);
             case ReplicationClaim.Overlap overlap -> {
                 List<NodeId> read = HeldVersion.nodes(overlap.read().replicas());
-                List<NodeId> both = read.stream().filter(overlap.write().replicas()::contains).toList();
+                List<NodeId> both = read.stream()
+                        .filter(overlap.write().replicas()::contains)
+                        .toList();
                 yield "The write quorum (" + say.names(overlap.write().replicas())
                         + ") and the read quorum (" + say.names(read)
                         + (both.isEmpty()
@@ -80,7 +85,10 @@ record VersionSentences(Notation say) {
                         : " by its clock" + reading(stamp) + ".");
     }
 
-    /** The clause that says how wrong the clock was and, if it was read noticeably before the step, how long before. */
+    /**
+     * The clause that says how wrong the clock was and, if it was read noticeably before the step,
+     * how long before.
+     */
     private static String reading(Stamp stamp) {
         long delayNanos = stamp.atNanos() - stamp.readNanos();
         String error = stamp.errorNanos() == 0 ? "" : ", which was " + stamp.error();
@@ -90,7 +98,10 @@ record VersionSentences(Notation say) {
                         + SimTime.length(delayNanos) + " earlier";
     }
 
-    /** The end of a sentence about a timestamp that is later than its slow clock showed. Early in a run, such a clock may show a negative time. */
+    /**
+     * The end of a sentence about a timestamp that is later than its slow clock showed. Early in a
+     * run, such a clock may show a negative time.
+     */
     private static String slowClock(Stamp stamp) {
         String clock = "its clock, which was " + stamp.error() + ", showed ";
         return stamp.version().position() * stamp.unitNanos() < SimTime.MILLI

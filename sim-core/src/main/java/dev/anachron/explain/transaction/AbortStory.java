@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Adds to a story why a transaction was aborted (a deadlock, a conflict, a timeout or missing votes), and how its retry ended. */
+/**
+ * Adds to a story why a transaction was aborted (a deadlock, a conflict, a timeout or missing
+ * votes), and how its retry ended.
+ */
 final class AbortStory {
     private final TransactionSteps steps;
     private final LockWaits locks;
@@ -34,7 +37,10 @@ final class AbortStory {
         this.locks = new LockWaits(steps.index, steps.run);
     }
 
-    /** Tells the first of the aborts with the most common reason; returns false if there was no abort. */
+    /**
+     * Tells the first of the aborts with the most common reason; returns false if there was no
+     * abort.
+     */
     boolean tellCommonest() {
         List<JournalEntry> aborts = steps.run.trace().journal().stream()
                 .filter(entry -> entry.is(Aborted.class) && ground(entry) != Ground.GIVEN_UP)
@@ -75,7 +81,9 @@ final class AbortStory {
         return ((Aborted) abort.step()).ground();
     }
 
-    /** Whether other transactions caused the abort of an attempt, rather than the failure of a node. */
+    /**
+     * Whether other transactions caused the abort of an attempt, rather than the failure of a node.
+     */
     boolean isConflict(TransactionAttempt attempt) {
         return attempt.abort().stream().flatMap(steps.index::others).findAny().isPresent()
                 || !locks.deadlock(attempt).isEmpty();
@@ -111,7 +119,10 @@ final class AbortStory {
                 .flatMap(TransactionAttempt::statements));
     }
 
-    /** Tells of votes that were cast but did not arrive in time, if waiting for votes took half of {@code waitedNanos}; returns whether it did. */
+    /**
+     * Tells of votes that were cast but did not arrive in time, if waiting for votes took half of
+     * {@code waitedNanos}; returns whether it did.
+     */
     boolean tellMissingVotes(List<TransactionAttempt> attempts, long waitedNanos) {
         List<JournalEntry> aborts = attempts.stream()
                 .filter(attempt -> attempt.first(Prepared.class).isPresent())

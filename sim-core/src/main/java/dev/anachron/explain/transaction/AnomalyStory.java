@@ -68,7 +68,10 @@ final class AnomalyStory {
         }
     }
 
-    /** These attempts, plus those that wrote what they read, or wrote a version next to one that they read or wrote. */
+    /**
+     * These attempts, plus those that wrote what they read, or wrote a version next to one that
+     * they read or wrote.
+     */
     private List<TransactionAttempt> withNeighbours(List<TransactionAttempt> attempts) {
         List<Action> actions = attempts.stream()
                 .flatMap(attempt -> attempt.entries.stream())
@@ -199,7 +202,10 @@ final class AnomalyStory {
                 .filter(wait -> index.others(wait).allMatch(members::contains)));
     }
 
-    /** Whether the reader's isolation level explains why it missed the write. A write after the reader's commit needs no explanation. */
+    /**
+     * Whether the reader's isolation level explains why it missed the write. A write after the
+     * reader's commit needs no explanation.
+     */
     private boolean isUnprotected(Edge miss) {
         boolean beforeCommit = miss.from().isBefore(commit(miss.to()));
         return miss.to().isBefore(commit(miss.from()))
@@ -248,7 +254,10 @@ final class AnomalyStory {
         }
     }
 
-    /** Tells if a transaction read from two nodes whose snapshots disagreed about one commit; returns whether it did. */
+    /**
+     * Tells if a transaction read from two nodes whose snapshots disagreed about one commit;
+     * returns whether it did.
+     */
     private boolean tellSplit(List<Edge> cycle) {
         for (int i = 0; i < cycle.size(); i++) {
             Edge incoming = cycle.get(i);

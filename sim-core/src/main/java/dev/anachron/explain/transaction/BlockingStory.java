@@ -27,7 +27,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Adds to a story that a client waited for the locks of another transaction (the <i>holder</i>), and what kept the holder from ending. */
+/**
+ * Adds to a story that a client waited for the locks of another transaction (the <i>holder</i>),
+ * and what kept the holder from ending.
+ */
 final class BlockingStory {
     private final TransactionSteps steps;
     private final LockWaits locks;
@@ -82,7 +85,10 @@ final class BlockingStory {
         return obstacle(queue).isPresent();
     }
 
-    /** What held up the holder at the middle of the wait: a wait of its own, a vote without a decision, or a silent coordinator. */
+    /**
+     * What held up the holder at the middle of the wait: a wait of its own, a vote without a
+     * decision, or a silent coordinator.
+     */
     private Optional<JournalEntry> obstacle(Queue queue) {
         long atNanos = queue.middleNanos();
         TransactionAttempt holder = queue.holder();
@@ -112,7 +118,9 @@ final class BlockingStory {
         return entry.is(Waited.class) ? locks.endNanos(entry) : -1;
     }
 
-    /** Tells a client's wait. If the holder was itself waiting for a lock, that wait is told first. */
+    /**
+     * Tells a client's wait. If the holder was itself waiting for a lock, that wait is told first.
+     */
     void tell(Queue queue) {
         obstacle(queue)
                 .filter(step -> step.is(Waited.class))

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Answers questions about the lock waits in a journal: when a wait ended, who took and released the lock, and which waits formed a deadlock. */
+/**
+ * Answers questions about the lock waits in a journal: when a wait ended, who took and released the
+ * lock, and which waits formed a deadlock.
+ */
 record LockWaits(TransactionIndex index, Dossier run) {
     /** The step that ended a wait; empty if a crash or the end of the run did. */
     Optional<JournalEntry> end(JournalEntry wait) {
@@ -36,7 +39,10 @@ record LockWaits(TransactionIndex index, Dossier run) {
         return end(wait).map(JournalEntry::atNanos).orElseGet(() -> forgottenNanos(wait));
     }
 
-    /** When a node forgot a wait. Waits are only in the memory of a node, or of the leader of a shard. */
+    /**
+     * When a node forgot a wait. Waits are only in the memory of a node, or of the leader of a
+     * shard.
+     */
     private long forgottenNanos(JournalEntry wait) {
         RoleSpan role = run.timeline().role(wait.node(), wait.atNanos());
         long lastNanos =
@@ -62,7 +68,10 @@ record LockWaits(TransactionIndex index, Dossier run) {
                                 wait.isBefore(end) && holder.first(Voted.class).isEmpty()));
     }
 
-    /** The waits of the deadlock that ended with this attempt's abort, its own first; empty if there was none. */
+    /**
+     * The waits of the deadlock that ended with this attempt's abort, its own first; empty if there
+     * was none.
+     */
     List<JournalEntry> deadlock(TransactionAttempt attempt) {
         JournalEntry end = attempt.failure().orElse(null);
         if (end == null) {

@@ -27,7 +27,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Adds to a story how a node forgot a vote, a decision or a commit, so that a transaction took effect in part, not at all, or twice. */
+/**
+ * Adds to a story how a node forgot a vote, a decision or a commit, so that a transaction took
+ * effect in part, not at all, or twice.
+ */
 public record LostCommitStory(TransactionSteps steps) {
     /**
      * Tells of the first suspect whose commit was lost or repeated; returns false if there is none.
@@ -94,7 +97,10 @@ public record LostCommitStory(TransactionSteps steps) {
         return true;
     }
 
-    /** The step whose loss explains a missing write: its application, the vote or the decision; empty if the journal does not show which. */
+    /**
+     * The step whose loss explains a missing write: its application, the vote or the decision;
+     * empty if the journal does not show which.
+     */
     private Optional<JournalEntry> forgottenStep(TransactionAttempt attempt, JournalEntry write) {
         Optional<JournalEntry> applied = attempt.all(Applied.class)
                 .filter(entry -> ((Applied) entry.step())
@@ -129,7 +135,9 @@ public record LostCommitStory(TransactionSteps steps) {
                 .findFirst();
     }
 
-    /** Whether the node wrote a step to its disk. A vote or a decision may be kept in memory only. */
+    /**
+     * Whether the node wrote a step to its disk. A vote or a decision may be kept in memory only.
+     */
     public static boolean isLogged(JournalEntry entry) {
         return entry.step() instanceof Voted vote
                 ? vote.logged()

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The journal entries of one attempt at a transaction, in order, with queries for its writes, commit and abort. Attempts are compared by identity. */
+/**
+ * The journal entries of one attempt at a transaction, in order, with queries for its writes,
+ * commit and abort. Attempts are compared by identity.
+ */
 final class TransactionAttempt {
     final Operation operation;
     final List<JournalEntry> entries = new ArrayList<>();
@@ -36,12 +39,18 @@ final class TransactionAttempt {
         return all(kind).findFirst();
     }
 
-    /** The decision to commit, or else its first application: the leader of a shard may crash before it has recorded its decision, which the next leader carries out. */
+    /**
+     * The decision to commit, or else its first application: the leader of a shard may crash before
+     * it has recorded its decision, which the next leader carries out.
+     */
     Optional<JournalEntry> commit() {
         return first(Committed.class).or(() -> first(Applied.class));
     }
 
-    /** All commits of the attempt. A copy of its request can run and commit again under the same name. */
+    /**
+     * All commits of the attempt. A copy of its request can run and commit again under the same
+     * name.
+     */
     Stream<JournalEntry> commits() {
         return commit().stream()
                 .flatMap(first -> Stream.concat(
@@ -62,7 +71,9 @@ final class TransactionAttempt {
                 .findFirst();
     }
 
-    /** The step that ended the attempt without a commit, even if its client had given up by then. */
+    /**
+     * The step that ended the attempt without a commit, even if its client had given up by then.
+     */
     Optional<JournalEntry> failure() {
         return first(TransactionStep.Victim.class).or(this::abort).or(() -> first(Aborted.class));
     }

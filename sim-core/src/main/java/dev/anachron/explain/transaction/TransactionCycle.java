@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds a cycle of dependencies among a few committed transactions (Adya, 1999), with the statements behind each. */
+/**
+ * Finds a cycle of dependencies among a few committed transactions (Adya, 1999), with the
+ * statements behind each.
+ */
 public final class TransactionCycle {
     private TransactionCycle() {}
 
@@ -38,7 +41,10 @@ public final class TransactionCycle {
                 .toList();
     }
 
-    /** The shortest cycle among some transactions that includes one of {@code through}; empty if none. Cycles without a real-time edge are preferred. */
+    /**
+     * The shortest cycle among some transactions that includes one of {@code through}; empty if
+     * none. Cycles without a real-time edge are preferred.
+     */
     static List<Edge> shortest(List<TransactionAttempt> through, List<TransactionAttempt> among) {
         return through.stream()
                 .map(start -> shortestThrough(start, among))
@@ -97,7 +103,10 @@ public final class TransactionCycle {
                         .map(later -> new Edge(Dependency.Kind.OVERWRITTEN, write, later)));
     }
 
-    /** The edge from a read to a write that it missed. It prefers the read of an object that the reader also writes, as in a lost update. */
+    /**
+     * The edge from a read to a write that it missed. It prefers the read of an object that the
+     * reader also writes, as in a lost update.
+     */
     static Optional<Edge> missed(TransactionAttempt reader, TransactionAttempt writer) {
         return lastWrites(writer)
                 .flatMap(write -> reader.all(Executed.class)

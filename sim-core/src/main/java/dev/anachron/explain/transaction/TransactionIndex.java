@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Groups the journal entries of a run into attempts, and finds an attempt by its entry, its operation, or a value that it wrote. */
+/**
+ * Groups the journal entries of a run into attempts, and finds an attempt by its entry, its
+ * operation, or a value that it wrote.
+ */
 final class TransactionIndex {
     private static final Question<TransactionIndex> QUESTION = TransactionIndex::new;
 
@@ -49,7 +52,10 @@ final class TransactionIndex {
         return run.answer(QUESTION);
     }
 
-    /** Whether the journal has all steps up to this moment. A journal has a size limit, and drops later steps. */
+    /**
+     * Whether the journal has all steps up to this moment. A journal has a size limit, and drops
+     * later steps.
+     */
     boolean covers(long untilNanos) {
         return untilNanos <= completeUntilNanos;
     }

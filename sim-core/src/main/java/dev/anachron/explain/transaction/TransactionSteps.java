@@ -64,7 +64,10 @@ final class TransactionSteps {
         selected.put(entry.index(), entry);
     }
 
-    /** Offers optional steps. They are included together or not at all, and earlier offers are considered first. */
+    /**
+     * Offers optional steps. They are included together or not at all, and earlier offers are
+     * considered first.
+     */
     void offer(Stream<JournalEntry> entries) {
         offers.add(entries.toList());
     }
@@ -119,7 +122,9 @@ final class TransactionSteps {
     /** The story; empty if no step was told. */
     List<Claim> end() {
         for (List<JournalEntry> more : offers) {
-            long untold = more.stream().filter(entry -> !selected.containsKey(entry.index())).count();
+            long untold = more.stream()
+                    .filter(entry -> !selected.containsKey(entry.index()))
+                    .count();
             if (selected.size() + untold <= STEPS_AT_MOST) {
                 more.forEach(this::tell);
             }
@@ -127,14 +132,17 @@ final class TransactionSteps {
         if (selected.isEmpty()) {
             return List.of();
         }
-        List<TransactionStepClaim> steps = selected.values().stream().map(this::took).toList();
+        List<TransactionStepClaim> steps =
+                selected.values().stream().map(this::took).toList();
         retried.forEach(this::addRetry);
         steps.forEach(story::add);
         if (!run.timeline().faults().isEmpty()) {
             followMessages(steps);
         }
-        long sinceNanos =
-                steps.stream().mapToLong(step -> step.operation().invokedNanos()).min().orElseThrow();
+        long sinceNanos = steps.stream()
+                .mapToLong(step -> step.operation().invokedNanos())
+                .min()
+                .orElseThrow();
         List<Claim> all =
                 new ArrayList<>(story.end(sinceNanos, story.latestNanos(untilNanos), null));
         all.sort(Comparator.comparingLong(Claim::atNanos)
@@ -144,7 +152,10 @@ final class TransactionSteps {
         return Collections.unmodifiableList(all);
     }
 
-    /** Whether a node crashed in the instant of this step. The step may have triggered the crash, so it is told first. */
+    /**
+     * Whether a node crashed in the instant of this step. The step may have triggered the crash, so
+     * it is told first.
+     */
     private boolean isLastBeforeStop(Claim claim) {
         return claim instanceof TransactionStepClaim took
                 && run.timeline()

@@ -62,7 +62,10 @@ public final class TransactionStories {
         return steps.end();
     }
 
-    /** How the transactions of a short run met, whether or not a promise broke; empty for other runs. */
+    /**
+     * How the transactions of a short run met, whether or not a promise broke; empty for other
+     * runs.
+     */
     public static List<Claim> ofScript(Dossier run) {
         if (run.trace().journal().isEmpty()
                 || run.history().operations().size() > FEW_TRANSACTIONS) {
@@ -76,7 +79,9 @@ public final class TransactionStories {
         return steps.end();
     }
 
-    /** How the store kept two transactions apart by an abort, and the retry; empty if it never did. */
+    /**
+     * How the store kept two transactions apart by an abort, and the retry; empty if it never did.
+     */
     public static List<Claim> ofConflict(Dossier run) {
         TransactionSteps steps = newSteps(run);
         new AbortStory(steps).tellFirstConflict();
@@ -95,7 +100,9 @@ public final class TransactionStories {
                         && all.statements().stream().noneMatch(Statement::writes))
                 .flatMap(steps.index::attempts)
                 .forEach(attempt -> attempt.all(Executed.class).limit(2).forEach(steps::tell));
-        attempts.stream().filter(attempt -> attempt.abort().isPresent()).findFirst()
+        attempts.stream()
+                .filter(attempt -> attempt.abort().isPresent())
+                .findFirst()
                 .ifPresentOrElse(new AbortStory(steps)::tell, () -> tellWaits(attempts, steps));
         offerSteps(attempts, steps);
         return steps.end();
@@ -124,7 +131,10 @@ public final class TransactionStories {
                 .flatMap(some -> some)));
     }
 
-    /** Starts a story. The transactions of a short run are numbered first, so that T1 is the same one in every story. */
+    /**
+     * Starts a story. The transactions of a short run are numbered first, so that T1 is the same
+     * one in every story.
+     */
     private static TransactionSteps newSteps(Dossier run) {
         if (run.history().operations().size() <= FEW_TRANSACTIONS) {
             run.history()
@@ -146,7 +156,10 @@ public final class TransactionStories {
         }
     }
 
-    /** Tells of a commit that took effect in part; returns whether there is one. A transfer that is lost as a whole changes no total. */
+    /**
+     * Tells of a commit that took effect in part; returns whether there is one. A transfer that is
+     * lost as a whole changes no total.
+     */
     private static boolean tellHalfCommit(long beforeNanos, TransactionSteps steps) {
         LostCommitStory losses = new LostCommitStory(steps);
         return steps.run.timeline().stops().stream()
@@ -235,7 +248,10 @@ public final class TransactionStories {
         }
     }
 
-    /** Tells the conflict that cost a client most time, if conflicts took half of its wait; returns whether they did. Surviving a deadlock counts, too. */
+    /**
+     * Tells the conflict that cost a client most time, if conflicts took half of its wait; returns
+     * whether they did. Surviving a deadlock counts, too.
+     */
     private static boolean tellConflicts(
             List<TransactionAttempt> clientsAttempts,
             Interval wait,

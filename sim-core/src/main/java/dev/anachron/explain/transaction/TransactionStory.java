@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Builds the story of transactions whose nodes keep no journal, from the progress that they noted. It has no conclusion: the verdict is one. */
+/**
+ * Builds the story of transactions whose nodes keep no journal, from the progress that they noted.
+ * It has no conclusion: the verdict is one.
+ */
 public final class TransactionStory {
     private TransactionStory() {}
 
@@ -43,14 +46,18 @@ public final class TransactionStory {
         }
         for (Operation operation : involved) {
             steps.removeAll(otherAttempts(
-                    steps.stream().filter(step -> step.operation().equals(operation)).toList(), involved));
+                    steps.stream()
+                            .filter(step -> step.operation().equals(operation))
+                            .toList(),
+                    involved));
         }
         steps.forEach(story::add);
         steps.forEach(step -> story.goBackFrom(step.noted()));
         if (steps.isEmpty()) {
             return WorkloadStory.of(blamed, story);
         }
-        long sinceNanos = involved.stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
+        long sinceNanos =
+                involved.stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
         boolean lost = blamed.stream().anyMatch(Losses.writes(run)::contains);
         return story.end(
                 sinceNanos,
@@ -69,7 +76,10 @@ public final class TransactionStory {
                 .limit(1);
     }
 
-    /** The steps to leave out of a retried transaction: its aborted attempts, or the final attempt if another transaction read an aborted write. */
+    /**
+     * The steps to leave out of a retried transaction: its aborted attempts, or the final attempt
+     * if another transaction read an aborted write.
+     */
     private static List<Reported> otherAttempts(List<Reported> steps, List<Operation> involved) {
         int retryStart = steps.size();
         while (retryStart > 0

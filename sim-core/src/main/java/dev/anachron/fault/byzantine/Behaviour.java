@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** What the traitors of a Byzantine fault do to the messages that they send: withhold, falsify, repeat or delay them. */
+/**
+ * What the traitors of a Byzantine fault do to the messages that they send: withhold, falsify,
+ * repeat or delay them.
+ */
 public sealed interface Behaviour {
     /** In words: {@code forge 20%}. */
     String text();
@@ -91,8 +94,8 @@ public sealed interface Behaviour {
     }
 
     /**
-     * After a message, the traitors sometimes repeat one of the last hundred that they sent to the same
-     * receiver.
+     * After a message, the traitors sometimes repeat one of the last hundred that they sent to the
+     * same receiver.
      *
      * @param share the probability for each message
      */

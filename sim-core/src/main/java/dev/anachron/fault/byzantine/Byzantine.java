@@ -79,7 +79,10 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
         };
     }
 
-    /** The name of the one behaviour in the settings. Throws an exception if the settings do not fit together. */
+    /**
+     * The name of the one behaviour in the settings. Throws an exception if the settings do not fit
+     * together.
+     */
     private static String onlyBehaviour(Settings settings, List<String> targets) {
         List<String> given = Stream.concat(
                         settings.flag("mute") ? Stream.of("mute") : Stream.empty(),

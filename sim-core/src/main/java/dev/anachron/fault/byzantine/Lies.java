@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param share the probability that a message becomes a lie
  */
 record Lies(long secret, double share) {
-    /** The false message; null if the message stays as it is, possibly because it has nothing to falsify. */
+    /**
+     * The false message; null if the message stays as it is, possibly because it has nothing to
+     * falsify.
+     */
     @Nullable
     Message insteadOf(Message message) {
         RandomStream random = RandomStream.root(secret ^ StoredText.of(message).hashCode());

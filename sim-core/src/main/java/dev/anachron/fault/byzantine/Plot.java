@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 record Plot(List<NodeId> traitors, List<NodeId> receivers, World world) {
     /** The receivers that are not traitors themselves. */
     List<NodeId> strangers() {
-        return receivers.stream().filter(receiver -> !traitors.contains(receiver)).toList();
+        return receivers.stream()
+                .filter(receiver -> !traitors.contains(receiver))
+                .toList();
     }
 
     /** This share of the loyal nodes and of the clients, at least one of each. */
@@ -27,7 +29,11 @@ record Plot(List<NodeId> traitors, List<NodeId> receivers, World world) {
         List<NodeId> strangers = strangers();
         return Stream.concat(
                         drawShare(strangers.stream().filter(nodes::contains).toList(), share),
-                        drawShare(strangers.stream().filter(party -> !nodes.contains(party)).toList(), share))
+                        drawShare(
+                                strangers.stream()
+                                        .filter(party -> !nodes.contains(party))
+                                        .toList(),
+                                share))
                 .toList();
     }
 

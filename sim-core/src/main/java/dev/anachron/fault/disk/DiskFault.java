@@ -83,7 +83,10 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
     /** The next power cut damages the last write. */
     public record Torn() implements Trouble {}
 
-    /** Writes are lost without an error, as by a drive that reports them as done while they are only in its cache. */
+    /**
+     * Writes are lost without an error, as by a drive that reports them as done while they are only
+     * in its cache.
+     */
     public record Lost(double share) implements Trouble {}
 
     /** An earlier snapshot replaces the disk at the next start. */
@@ -105,7 +108,10 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
         };
     }
 
-    /** The key of the one kind of error in the settings. Throws an exception if the settings do not fit together. */
+    /**
+     * The key of the one kind of error in the settings. Throws an exception if the settings do not
+     * fit together.
+     */
     private static String onlyTrouble(Settings settings) {
         List<String> given = Stream.concat(
                         VALUE_KEYS.stream().filter(settings::has),

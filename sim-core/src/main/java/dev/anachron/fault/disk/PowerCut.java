@@ -10,7 +10,10 @@ import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
-/** Machines lose power. Their processes stop, and their page caches are lost. They restart when the fault ends. */
+/**
+ * Machines lose power. Their processes stop, and their page caches are lost. They restart when the
+ * fault ends.
+ */
 public record PowerCut(List<String> targets) implements Fault {
     public static final FaultKind KIND = new FaultKind(
             "power-cut",

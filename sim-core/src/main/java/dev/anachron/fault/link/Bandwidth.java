@@ -9,7 +9,10 @@ import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
-/** Limits the bandwidth of links. A message waits until those before it have left, and is lost if too much already waits. */
+/**
+ * Limits the bandwidth of links. A message waits until those before it have left, and is lost if
+ * too much already waits.
+ */
 public record Bandwidth(long bytesPerSecond, long queueBytes) implements LinkEffect {
     public static final FaultKind KIND = LinkFault.kind(
             "bandwidth",

@@ -15,7 +15,8 @@ import dev.anachron.trace.FaultType;
 import java.util.List;
 
 /**
- * Acts on one message that is already in flight. All other faults of links decide when a message is sent.
+ * Acts on one message that is already in flight. All other faults of links decide when a message is
+ * sent.
  *
  * @param nth the message's place among those in flight that the filter selects, from 1
  */

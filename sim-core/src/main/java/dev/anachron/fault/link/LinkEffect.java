@@ -8,7 +8,10 @@ import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
-/** What a {@link LinkFault} does to the messages that it selects, such as losing or delaying them: its rule for the network, and its words. */
+/**
+ * What a {@link LinkFault} does to the messages that it selects, such as losing or delaying them:
+ * its rule for the network, and its words.
+ */
 public interface LinkEffect {
     /** The type of a fault with this effect. */
     FaultType type();

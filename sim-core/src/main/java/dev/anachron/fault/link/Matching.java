@@ -78,7 +78,10 @@ record Matching(
                 + withConditions(linksText(world));
     }
 
-    /** The filter within a sentence: {@code of type AppendEntries with term=3 from n1 to n2 and n3}. A side that includes all parties is left out. */
+    /**
+     * The filter within a sentence: {@code of type AppendEntries with term=3 from n1 to n2 and n3}.
+     * A side that includes all parties is left out.
+     */
     String inWords(World world) {
         String types = String.join(" and ", filter.types());
         String number = filter.number() == null ? "" : "with number " + filter.number() + " ";

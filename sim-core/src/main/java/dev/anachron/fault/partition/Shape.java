@@ -8,7 +8,10 @@ import dev.anachron.network.Topology;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The named shapes of partitions, as in Jepsen ({@code jepsen.nemesis}). They separate nodes from nodes; clients reach all of them. */
+/**
+ * The named shapes of partitions, as in Jepsen ({@code jepsen.nemesis}). They separate nodes from
+ * nodes; clients reach all of them.
+ */
 enum Shape {
     /** The first half of the nodes and the rest, which is larger if their number is odd. */
     HALVES(2),
@@ -24,8 +27,9 @@ enum Shape {
 
     /**
      * Every node reaches a majority, and no two the same one: the majority around it on a random
-     * ring. With three nodes, each reaches itself and its predecessor. Above five nodes, links work in both directions, as
-     * in {@code majorities-ring-stochastic}, which takes as many neighbours on each side.
+     * ring. With three nodes, each reaches itself and its predecessor. Above five nodes, links work
+     * in both directions, as in {@code majorities-ring-stochastic}, which takes as many neighbours
+     * on each side.
      */
     MAJORITIES_RING(3);
 

@@ -10,7 +10,10 @@ import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
-/** Processes stop at once, and lose data that their disks had not synced. They restart when the fault ends. */
+/**
+ * Processes stop at once, and lose data that their disks had not synced. They restart when the
+ * fault ends.
+ */
 public record Crash(List<String> targets) implements Fault {
     public static final FaultKind KIND = new FaultKind(
             "crash",

@@ -106,7 +106,10 @@ public record Gc(
 
     /** The series of pauses of one strike. */
     private record Pauses(Gc gc, World world, Set<NodeId> paused) {
-        /** Starts one series of pauses. With {@code randomPhase} it starts at a random point of its cycle, so that processes do not pause in step. */
+        /**
+         * Starts one series of pauses. With {@code randomPhase} it starts at a random point of its
+         * cycle, so that processes do not pause in step.
+         */
         void begin(Supplier<Optional<NodeId>> target, RandomStream random, boolean randomPhase) {
             long gapNanos = gapNanos(random);
             after(

@@ -10,7 +10,10 @@ import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
-/** Processes stop, unless they are down already, and start again at once with the data on their disks. */
+/**
+ * Processes stop, unless they are down already, and start again at once with the data on their
+ * disks.
+ */
 public record Restart(List<String> targets) implements Fault {
     public static final FaultKind KIND = new FaultKind(
             "restart",

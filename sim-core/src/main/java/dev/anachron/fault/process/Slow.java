@@ -12,7 +12,9 @@ import dev.anachron.trace.FaultType;
 import java.util.List;
 import java.util.Locale;
 
-/** Processes take longer for all their work, like on a throttled processor or beside other programs. */
+/**
+ * Processes take longer for all their work, like on a throttled processor or beside other programs.
+ */
 public record Slow(List<String> targets, double times) implements Fault {
     public static final FaultKind KIND = new FaultKind(
             "slow",

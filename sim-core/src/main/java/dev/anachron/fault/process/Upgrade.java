@@ -13,13 +13,14 @@ import dev.anachron.trace.FaultType;
 import java.util.List;
 
 /**
- * Nodes restart one after the other with another version of the cluster, and perhaps go back to their old one.
+ * Nodes restart one after the other with another version of the cluster, and perhaps go back to
+ * their old one.
  *
  * @param version its name in {@code cluster.versions}
  * @param downNanos the downtime of each
  * @param everyNanos the time from one stop to the next
- * @param backNanos the time from the start of the upgrade to the start of the way back; 0 for none. Nodes whose turn has
- *     not come by then keep their version.
+ * @param backNanos the time from the start of the upgrade to the start of the way back; 0 for none.
+ *     Nodes whose turn has not come by then keep their version.
  */
 public record Upgrade(
         List<String> targets, String version, long downNanos, long everyNanos, long backNanos)

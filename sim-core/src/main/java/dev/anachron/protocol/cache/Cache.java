@@ -44,7 +44,10 @@ final class Cache implements Node {
     /** The node from which the cache fetches: the origin, or another cache in between. */
     private final NodeId source;
 
-    /** The words for what a request waits for, when there is no copy and when it has expired. They are made only once. */
+    /**
+     * The words for what a request waits for, when there is no copy and when it has expired. They
+     * are made only once.
+     */
     private final transient Described freshCopy;
 
     private final transient Described renewal;
@@ -63,7 +66,10 @@ final class Cache implements Node {
     /** What the cache has, and when the origin gave it away, by this cache's clock. */
     private record Entry(Value value, Version version, long bornNanos) {}
 
-    /** An unanswered fetch: when it began, and the askers that wait for it, each with the time at which it joined. */
+    /**
+     * An unanswered fetch: when it began, and the askers that wait for it, each with the time at
+     * which it joined.
+     */
     private record Fetching(long sinceNanos, Map<Asker, Long> askers) {}
 
     /** A client with its request, or another cache with the time of its fetch. */
@@ -145,7 +151,10 @@ final class Cache implements Node {
         }
     }
 
-    /** Answers from the copy if it is fresh. Otherwise the asker joins the one fetch for this object. */
+    /**
+     * Answers from the copy if it is fresh. Otherwise the asker joins the one fetch for this
+     * object.
+     */
     private void serve(String key, Asker asker, Outbox out) {
         Entry entry = entries.get(key);
         if (entry != null && age(entry) < ttlNanos) {
@@ -194,8 +203,8 @@ final class Cache implements Node {
     // Answers
 
     /**
-     * The copy's age counts from the moment at which the cache asked, since the value may have changed right
-     * after the origin gave it away (RFC 9111, section 4.2.3).
+     * The copy's age counts from the moment at which the cache asked, since the value may have
+     * changed right after the origin gave it away (RFC 9111, section 4.2.3).
      */
     private void onFetched(CachedValue copy, long sinceNanos, Outbox out) {
         Fetching fetched = fetching.remove(copy.key());
@@ -244,7 +253,10 @@ final class Cache implements Node {
         }
     }
 
-    /** Takes another cache's copy if it is newer. The entry expires no later than before; otherwise all copies would soon expire together. */
+    /**
+     * Takes another cache's copy if it is newer. The entry expires no later than before; otherwise
+     * all copies would soon expire together.
+     */
     private void onGossip(CachedValue copy, Outbox out) {
         Entry entry = entries.get(copy.key());
         if (entry == null) {

@@ -34,7 +34,10 @@ sealed interface CacheMessage extends Message {
         }
     }
 
-    /** The answer to a fetch. It repeats the fetch's time, since a late answer can arrive during the next fetch. */
+    /**
+     * The answer to a fetch. It repeats the fetch's time, since a late answer can arrive during the
+     * next fetch.
+     */
     record Fetched(CachedValue copy, long sinceNanos) implements CacheMessage {
         @Override
         public void describe(Description to) {

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The {@code cache} protocol: declares its settings and promises, and creates an {@link Origin} as the first node and a {@link Cache} for each other. */
+/**
+ * The {@code cache} protocol: declares its settings and promises, and creates an {@link Origin} as
+ * the first node and a {@link Cache} for each other.
+ */
 public final class CacheProtocol implements Protocol {
     private static final List<Setting> SETTINGS = List.of(
             Setting.duration(

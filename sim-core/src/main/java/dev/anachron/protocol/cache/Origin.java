@@ -28,7 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The node behind the caches. It executes and saves all writes, answers fetches and, if set to, tells the caches of each change. */
+/**
+ * The node behind the caches. It executes and saves all writes, answers fetches and, if set to,
+ * tells the caches of each change.
+ */
 final class Origin implements Node {
     private final NodeContext context;
     private final boolean invalidates;

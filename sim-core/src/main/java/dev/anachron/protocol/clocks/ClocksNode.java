@@ -21,7 +21,10 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 import java.util.Set;
 
-/** A node that demonstrates logical clocks. At random times it sends a message (a <i>letter</i>) or takes a local step, and notes each event's time. */
+/**
+ * A node that demonstrates logical clocks. At random times it sends a message (a <i>letter</i>) or
+ * takes a local step, and notes each event's time.
+ */
 final class ClocksNode implements Node {
     private static final Timer NEXT_DUE = new NextDue();
     private static final Phrase NO_STORE = new Phrase("these nodes keep nothing for clients");

@@ -19,7 +19,10 @@ final class LamportClock implements LogicalClock {
         count++;
     }
 
-    /** Rule IR2: on receipt the clock is set no less than it was, and greater than the message's time. */
+    /**
+     * Rule IR2: on receipt the clock is set no less than it was, and greater than the message's
+     * time.
+     */
     @Override
     public void catchUp(LogicalTime sent) {
         count = Math.max(

@@ -32,7 +32,10 @@ final class Council {
         this.bugs = bugs;
     }
 
-    /** Records an order; only the first one for each path counts. Returns whether the lieutenant must pass it on. */
+    /**
+     * Records an order; only the first one for each path counts. Returns whether the lieutenant
+     * must pass it on.
+     */
     boolean hear(Order order) {
         boolean isNew = heard.putIfAbsent(order.path(), order.plan()) == null;
         return isNew && order.path().size() <= depth;
@@ -44,7 +47,10 @@ final class Council {
                 : decision(List.of(commander));
     }
 
-    /** The plan that the path's last general is taken to have sent: the majority of his own message and the others' reports of it. */
+    /**
+     * The plan that the path's last general is taken to have sent: the majority of his own message
+     * and the others' reports of it.
+     */
     private Plan decision(List<NodeId> path) {
         Plan told = heard.getOrDefault(path, Plan.RETREAT);
         if (path.size() > depth) {

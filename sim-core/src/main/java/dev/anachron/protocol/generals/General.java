@@ -169,7 +169,10 @@ final class General implements Node {
         }
     }
 
-    /** Sends an order to the generals that have not passed it on yet. A traitor tells each of them something else. */
+    /**
+     * Sends an order to the generals that have not passed it on yet. A traitor tells each of them
+     * something else.
+     */
     private void send(Order honest, Outbox out) {
         for (NodeId general : context.nodes()) {
             if (!honest.path().contains(general)) {

@@ -1,6 +1,8 @@
 package dev.anachron.protocol.gossip;
 
-/** Naive merges that a scenario can choose. The broken form is in {@link Rules}, beside the rule. */
+/**
+ * Naive merges that a scenario can choose. The broken form is in {@link Rules}, beside the rule.
+ */
 public enum Bug {
     GREATEST_SUM(
             "Of two states of a counter, the greater sum counts, not the greater count of each replica."),

@@ -4,7 +4,10 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.crdt.ReplicatedObjects;
 import dev.anachron.spi.Outbox;
 
-/** Records for stories what a buggy merge dropped: it compares the merged state {@code both} with a correct merge of {@code mine} and {@code theirs}. */
+/**
+ * Records for stories what a buggy merge dropped: it compares the merged state {@code both} with a
+ * correct merge of {@code mine} and {@code theirs}.
+ */
 record MergeReasons(Rules rules, SavedState mine, SavedState theirs, SavedState both) {
 
     void tell(NodeId from, Outbox out) {
@@ -38,7 +41,10 @@ record MergeReasons(Rules rules, SavedState mine, SavedState theirs, SavedState 
                 : "it kept the value that it had first, although the other one was newer";
     }
 
-    /** The two counts and their merged value, in words; empty if there are several objects, since a story may be about another one. */
+    /**
+     * The two counts and their merged value, in words; empty if there are several objects, since a
+     * story may be about another one.
+     */
     private String values(String key) {
         return both.objects().count() == 1 && both.objects().counters().containsKey(key)
                 ? " (" + mine.objects().value(key).text() + " and "

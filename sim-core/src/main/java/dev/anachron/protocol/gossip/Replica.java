@@ -36,7 +36,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A replica of CRDTs. It answers clients at once from its own state, and periodically exchanges that state with random peers and merges theirs. */
+/**
+ * A replica of CRDTs. It answers clients at once from its own state, and periodically exchanges
+ * that state with random peers and merges theirs.
+ */
 final class Replica implements Node {
     /** Wall clocks are read in microseconds. */
     private static final long TICK_NANOS = SimTime.MICRO;
@@ -240,7 +243,10 @@ final class Replica implements Node {
                 .toList();
     }
 
-    /** The states of some replicas after each has merged all others. Only wrong rules let them differ then. */
+    /**
+     * The states of some replicas after each has merged all others. Only wrong rules let them
+     * differ then.
+     */
     static FinalState finalState(List<Replica> replicas) {
         SavedState all = SavedState.NOTHING;
         for (Replica replica : replicas) {

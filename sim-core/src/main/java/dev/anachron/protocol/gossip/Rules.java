@@ -17,7 +17,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The rules by which a replica stamps, saves and merges changes. Each method also holds the broken form that a scenario can choose as a {@link Bug}. */
+/**
+ * The rules by which a replica stamps, saves and merges changes. Each method also holds the broken
+ * form that a scenario can choose as a {@link Bug}.
+ */
 record Rules(Set<Bug> bugs) {
     static Rules of(Settings settings) {
         return new Rules(Spelling.constants(Bug.class, settings.names("bugs")));
@@ -44,7 +47,10 @@ record Rules(Set<Bug> bugs) {
         return !broken(Bug.NOTHING_SAVED);
     }
 
-    /** Whether a state includes every change that was ever merged into it. After a naive merge, a replica cannot know this. */
+    /**
+     * Whether a state includes every change that was ever merged into it. After a naive merge, a
+     * replica cannot know this.
+     */
     boolean keepsAll() {
         return bugs.isEmpty();
     }

@@ -66,7 +66,10 @@ final class LabNode implements Node {
     /** The last change of each client that was answered. */
     private final Map<NodeId, Response.Done> answers = new LinkedHashMap<>();
 
-    /** A client's request that waits for the answers of all other nodes, or for the timeout. {@code written} is null for a read. */
+    /**
+     * A client's request that waits for the answers of all other nodes, or for the timeout.
+     * {@code written} is null for a read.
+     */
     private static final class Round {
         final Request request;
         final Response.@Nullable Done written;
@@ -152,7 +155,10 @@ final class LabNode implements Node {
         }
     }
 
-    /** There is no vote: the first node leads, and the others wait for it. In the lab it is the one with the smallest name. */
+    /**
+     * There is no vote: the first node leads, and the others wait for it. In the lab it is the one
+     * with the smallest name.
+     */
     private void elect(Outbox out) {
         term++;
         leader = context.nodes().getFirst();
@@ -266,7 +272,10 @@ final class LabNode implements Node {
         }
     }
 
-    /** Whether a repeated request is recognised. Without {@code deduplicate}, a client's retry of a change counts as a new request. */
+    /**
+     * Whether a repeated request is recognised. Without {@code deduplicate}, a client's retry of a
+     * change counts as a new request.
+     */
     private boolean recognises(Request request, long earlierAttempt) {
         return deduplicates || request.command().readsOnly() || request.attempt() <= earlierAttempt;
     }
@@ -334,7 +343,10 @@ final class LabNode implements Node {
         return lastRound;
     }
 
-    /** Ends a round and answers its client, once all other nodes have answered or the timeout has passed. */
+    /**
+     * Ends a round and answers its client, once all other nodes have answered or the timeout has
+     * passed.
+     */
     private void finish(long number, Outbox out) {
         Round round = openRounds.remove(number);
         if (round == null) {
@@ -363,7 +375,10 @@ final class LabNode implements Node {
         }
     }
 
-    /** The value for a strong read. The lab's code has no versions, so it takes the first non-empty answer, unless that is repaired. */
+    /**
+     * The value for a strong read. The lab's code has no versions, so it takes the first non-empty
+     * answer, unless that is repaired.
+     */
     private Store.Cell chooseAnswer(Round round) {
         Store.Cell own = data.get(round.request.command().key());
         if (round.cells.size() + 1 < readQuorum) {

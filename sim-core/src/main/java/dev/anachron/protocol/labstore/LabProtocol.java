@@ -20,7 +20,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The {@code lab-store} protocol, a naive replicated store from a student lab: declares its settings, and creates its {@link LabNode}s. */
+/**
+ * The {@code lab-store} protocol, a naive replicated store from a student lab: declares its
+ * settings, and creates its {@link LabNode}s.
+ */
 public final class LabProtocol implements Protocol {
     static final ConsistencyLevel READ_YOUR_WRITES = new ConsistencyLevel("read-your-writes");
 

@@ -9,7 +9,10 @@ public enum Repair {
     /** Without this repair, nothing is ever put on the list of pending writes. */
     PENDING_WRITES(
             "the list of pending writes is filled, so that a node that lacks a write does not answer"),
-    /** Without this repair, the leader removes an object, and followers are not told that it is gone. */
+    /**
+     * Without this repair, the leader removes an object, and followers are not told that it is
+     * gone.
+     */
     DELETES_ARE_SENT("followers are told what has been deleted");
 
     private final String effect;

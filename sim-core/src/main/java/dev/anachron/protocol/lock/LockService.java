@@ -234,7 +234,10 @@ final class LockService implements Node {
 
     // Helpers, in call order
 
-    /** The current hold on a lock. The clock decides whether it has expired, since a timer may be late. */
+    /**
+     * The current hold on a lock. The clock decides whether it has expired, since a timer may be
+     * late.
+     */
     private @Nullable Hold currentHold(String lock, Outbox out) {
         Hold hold = holds.get(lock);
         if (hold != null && LockProtocol.nowNanos(context) >= hold.endsNanos) {

@@ -100,8 +100,8 @@ final class Storage implements Node {
     }
 
     /**
-     * Kleppmann: "the storage server remembers that it has already processed a write with a higher token
-     * number (34), and so it rejects the request with token 33."
+     * Kleppmann: "the storage server remembers that it has already processed a write with a higher
+     * token number (34), and so it rejects the request with token 33."
      */
     private boolean isFencedOff(Command command) {
         return LockProtocol.fences(context)
@@ -134,7 +134,10 @@ final class Storage implements Node {
         }
     }
 
-    /** Repeats the answer to a change that was executed before. Requests that the client has given up get none. */
+    /**
+     * Repeats the answer to a change that was executed before. Requests that the client has given
+     * up get none.
+     */
     private static void repeat(Request request, Response.Done last, Outbox out) {
         if (last.serial() == request.serial()) {
             out.reply(request, request.done(last.value(), last.version(), last.position()));

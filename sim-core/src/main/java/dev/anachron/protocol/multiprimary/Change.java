@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param value the value of the object afterwards
  * @param answer the answer to the client
  * @param effect what every primary merges, with {@link Conflicts#MERGE}; otherwise null
- * @param whole whether its primary sends the value to replace others, not the command to be executed again
+ * @param whole whether its primary sends the value to replace others, not the command to be
+ *     executed again
  */
 record Change(
         Version version,

@@ -15,10 +15,16 @@ enum Conflicts {
      */
     REPLAY,
 
-    /** The objects have data types whose concurrent changes give the same result in any order (CRDTs; Shapiro and others, 2011). */
+    /**
+     * The objects have data types whose concurrent changes give the same result in any order
+     * (CRDTs; Shapiro and others, 2011).
+     */
     MERGE,
 
-    /** Wrong: the change that arrives last replaces the others, and the order of arrival differs between primaries. */
+    /**
+     * Wrong: the change that arrives last replaces the others, and the order of arrival differs
+     * between primaries.
+     */
     LAST_ARRIVAL_WINS;
 
     /** An object without changes, which follows this rule. */

@@ -8,11 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Stores all changes that a primary knows, and finds those that another primary lacks. The changes of each primary must be added in order. */
+/**
+ * Stores all changes that a primary knows, and finds those that another primary lacks. The changes
+ * of each primary must be added in order.
+ */
 final class KnownChanges {
     private final List<Change> changes = new ArrayList<>();
 
-    /** By primary, the indexes of its changes in {@code changes}. A version's epoch is the number of its primary. */
+    /**
+     * By primary, the indexes of its changes in {@code changes}. A version's epoch is the number of
+     * its primary.
+     */
     private final Map<Long, List<Integer>> places = new TreeMap<>();
 
     void add(Change change) {

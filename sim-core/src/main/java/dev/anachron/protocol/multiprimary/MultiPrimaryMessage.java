@@ -24,7 +24,10 @@ sealed interface MultiPrimaryMessage extends Message {
         }
     }
 
-    /** A primary says which changes it knows, and so asks for the others (Bayou's anti-entropy, 1997). */
+    /**
+     * A primary says which changes it knows, and so asks for the others (Bayou's anti-entropy,
+     * 1997).
+     */
     record Known(VersionVector versions) implements MultiPrimaryMessage {
         @Override
         public void describe(Description to) {

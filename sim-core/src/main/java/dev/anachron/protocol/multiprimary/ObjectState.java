@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** An object at one primary. Each rule of {@link Conflicts} keeps it in its own way. */
 sealed interface ObjectState permits ObjectState.Replaced, ObjectState.Merged, ReplayLog {
-    /** Applies a change; returns whether it replaces the earlier ones ({@code TAKEN}) or joins them ({@code BESIDE}); null if it is ignored. */
+    /**
+     * Applies a change; returns whether it replaces the earlier ones ({@code TAKEN}) or joins them
+     * ({@code BESIDE}); null if it is ignored.
+     */
     @Nullable
     Holding take(Change change);
 

@@ -30,7 +30,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One of several primaries: it serves its clients from its own copy, and exchanges changes with the others. */
+/**
+ * One of several primaries: it serves its clients from its own copy, and exchanges changes with the
+ * others.
+ */
 final class Primary implements Node {
     /** Wall clocks are read in microseconds. */
     private static final long TICK_NANOS = SimTime.MICRO;
@@ -49,7 +52,10 @@ final class Primary implements Node {
 
     private final long ownNumber;
     private Version lastOwn;
-    /** The last time that this primary has used. One change may use several, so this can be later than its version. */
+    /**
+     * The last time that this primary has used. One change may use several, so this can be later
+     * than its version.
+     */
     private long lastOwnTime;
     /** The greatest time that any known change has used. */
     private long greatestTime;
@@ -130,7 +136,10 @@ final class Primary implements Node {
         out.reply(request, request.done(change.answer(), change.version(), change.version()));
     }
 
-    /** The version from which a change is computed. Null if every primary executes the change on what it has. */
+    /**
+     * The version from which a change is computed. Null if every primary executes the change on
+     * what it has.
+     */
     private @Nullable List<Version> madeOf(Command command) {
         Change held = copy(command.key()).last();
         return conflicts == Conflicts.REPLAY || conflicts == Conflicts.MERGE
@@ -230,9 +239,9 @@ final class Primary implements Node {
     }
 
     /**
-     * Whether this primary knows all earlier changes of the same primary. Otherwise it would never ask for
-     * the missing ones. Before it merges a change, it must also know those that the other primary
-     * knew: a removal names additions (RR-7506, section 2.2.2).
+     * Whether this primary knows all earlier changes of the same primary. Otherwise it would never
+     * ask for the missing ones. Before it merges a change, it must also know those that the other
+     * primary knew: a removal names additions (RR-7506, section 2.2.2).
      */
     private boolean isNext(Change change) {
         Effect effect = change.effect();

@@ -13,18 +13,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object with {@link Conflicts#REPLAY}. Changes are executed when the value is read, from the last checkpoint
- * before the earliest new one. So the many late changes after a partition cost one replay together.
+ * An object with {@link Conflicts#REPLAY}. Changes are executed when the value is read, from the
+ * last checkpoint before the earliest new one. So the many late changes after a partition cost one
+ * replay together.
  */
 final class ReplayLog implements ObjectState {
-    /** The latest 32 checkpoints are kept, and of the older ones only every 32nd, since values may be large. */
+    /**
+     * The latest 32 checkpoints are kept, and of the older ones only every 32nd, since values may
+     * be large.
+     */
     private static final int RECENT = 32;
 
     private static final Checkpoint START = new Checkpoint(0, Version.NONE, Value.NIL);
 
     private final NavigableMap<Version, Change> changes = new TreeMap<>();
 
-    /** A client that got no answer may have asked another primary, too. Only the earlier change counts. */
+    /**
+     * A client that got no answer may have asked another primary, too. Only the earlier change
+     * counts.
+     */
     private final Map<RequestId, Change> byRequest = new LinkedHashMap<>();
 
     private final List<Checkpoint> checkpoints = new ArrayList<>();

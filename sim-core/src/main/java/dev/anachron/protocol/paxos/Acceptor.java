@@ -14,7 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The acceptor of Paxos ("Paxos Made Simple", section 2.2): gives promises, accepts proposals, and saves both. One promise covers all instances. */
+/**
+ * The acceptor of Paxos ("Paxos Made Simple", section 2.2): gives promises, accepts proposals, and
+ * saves both. One promise covers all instances.
+ */
 final class Acceptor {
     private final Rules rules;
     private long promised = Ballots.NONE;
@@ -36,7 +39,9 @@ final class Acceptor {
         return promised;
     }
 
-    /** The last proposal that the acceptor has accepted for an instance; null when there is none. */
+    /**
+     * The last proposal that the acceptor has accepted for an instance; null when there is none.
+     */
     @Nullable
     Proposal accepted(long instance) {
         return accepted.get(instance);
@@ -47,7 +52,9 @@ final class Acceptor {
         return accepted.isEmpty() ? 0 : accepted.lastKey();
     }
 
-    /** Phase 1(b): promises to accept nothing with a lower ballot, and reports what it has accepted. */
+    /**
+     * Phase 1(b): promises to accept nothing with a lower ballot, and reports what it has accepted.
+     */
     PaxosMessage onPrepare(Prepare prepare, Outbox out) {
         if (!rules.mayPromise(prepare.ballot(), promised)) {
             return new Refused(prepare.ballot(), promised);
@@ -74,7 +81,10 @@ final class Acceptor {
         return new Accepted(proposal.at());
     }
 
-    /** Accepting a proposal also promises its ballot; otherwise the acceptor could later accept a lower one. */
+    /**
+     * Accepting a proposal also promises its ballot; otherwise the acceptor could later accept a
+     * lower one.
+     */
     private void accept(Proposal proposal) {
         promised = Math.max(promised, proposal.ballot());
         accepted.put(proposal.instance(), proposal);

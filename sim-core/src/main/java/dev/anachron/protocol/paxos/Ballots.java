@@ -1,9 +1,10 @@
 package dev.anachron.protocol.paxos;
 
 /**
- * The numbers of proposals. "Different proposers choose their numbers from disjoint sets of numbers"
- * (section 2.5): a ballot is a round and, in its last digit, the node whose round it is. Ballot 21 is
- * round 2 of the first node, and 13, round 1 of the third, is lower. Ten nodes and more need two digits.
+ * The numbers of proposals. "Different proposers choose their numbers from disjoint sets of
+ * numbers" (section 2.5): a ballot is a round and, in its last digit, the node whose round it is.
+ * Ballot 21 is round 2 of the first node, and 13, round 1 of the third, is lower. Ten nodes and
+ * more need two digits.
  */
 final class Ballots {
     /** Before every ballot. */
@@ -12,7 +13,10 @@ final class Ballots {
     private final long scale;
     private final long node;
 
-    /** Creates the ballots of the node with this position, counted from 1. Position 0 is for a bug in which nodes share ballots. */
+    /**
+     * Creates the ballots of the node with this position, counted from 1. Position 0 is for a bug
+     * in which nodes share ballots.
+     */
     Ballots(int place, int nodes) {
         long enough = 10;
         while (enough <= nodes) {

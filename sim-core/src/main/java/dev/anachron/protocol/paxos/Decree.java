@@ -9,7 +9,10 @@ import dev.anachron.spi.Request;
 
 import org.jspecify.annotations.Nullable;
 
-/** A value that Paxos can choose for an instance: a client's command, or a no-op. The word is from Lamport's "The Part-Time Parliament". */
+/**
+ * A value that Paxos can choose for an instance: a client's command, or a no-op. The word is from
+ * Lamport's "The Part-Time Parliament".
+ */
 sealed interface Decree extends Described {
     /** The command of a client's request. */
     static ClientCommand of(Request request) {
@@ -32,7 +35,8 @@ sealed interface Decree extends Described {
     /**
      * A client's command. Client and serial number identify a retry.
      *
-     * @param fingerprint of the other fields, made once because every node sends, saves and executes the command
+     * @param fingerprint of the other fields, made once because every node sends, saves and
+     *     executes the command
      */
     record ClientCommand(NodeId client, long serial, Command command, long fingerprint)
             implements Decree {

@@ -12,7 +12,10 @@ import dev.anachron.spi.SessionStore;
 
 import java.util.function.BiConsumer;
 
-/** Says what a Paxos node may do while its disk still flushes: answer weak reads from flushed state and, as leader, send accepts and heartbeats. */
+/**
+ * Says what a Paxos node may do while its disk still flushes: answer weak reads from flushed state
+ * and, as leader, send accepts and heartbeats.
+ */
 final class DuringFlush implements ParallelFlush {
     private final Proposer proposer;
     private final SessionStore state;
@@ -33,7 +36,10 @@ final class DuringFlush implements ParallelFlush {
         state.undo().flushed(state.applied());
     }
 
-    /** A leader may send before its flush ends. That is safe, since it handles the answers, which choose a value, only after the flush. */
+    /**
+     * A leader may send before its flush ends. That is safe, since it handles the answers, which
+     * choose a value, only after the flush.
+     */
     @Override
     public boolean sendsEarly(Message message) {
         return (message instanceof Accept || message instanceof Heartbeat)

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Each node proposes the commands of its own clients, one instance after the other, with both phases for each. There is
- * no leader, so two proposers can outbid each other (section 2.4).
+ * Each node proposes the commands of its own clients, one instance after the other, with both
+ * phases for each. There is no leader, so two proposers can outbid each other (section 2.4).
  */
 final class EachForItsOwn implements Policy {
     private final NodeContext context;
@@ -55,7 +55,10 @@ final class EachForItsOwn implements Policy {
         proposeNext(out);
     }
 
-    /** Proposes the first command that a client of this node waits for, unless it is busy or backs off. */
+    /**
+     * Proposes the first command that a client of this node waits for, unless it is busy or backs
+     * off.
+     */
     private void proposeNext(Outbox out) {
         if (proposer.role() instanceof Idle && !backsOff && learner.firstWaiting() != null) {
             proposer.prepare(out);
@@ -84,7 +87,10 @@ final class EachForItsOwn implements Policy {
         context.peers().forEach(peer -> out.send(peer, chosen));
     }
 
-    /** Moves on to the next command if the proposer's current instance is now decided, by any node's proposal. */
+    /**
+     * Moves on to the next command if the proposer's current instance is now decided, by any node's
+     * proposal.
+     */
     @Override
     public void onLearned(Outbox out) {
         Role role = proposer.role();
@@ -97,7 +103,9 @@ final class EachForItsOwn implements Policy {
         proposeNext(out);
     }
 
-    /** Section 2.4: the proposer backs off for a random time, so that one of two rivals can finish. */
+    /**
+     * Section 2.4: the proposer backs off for a random time, so that one of two rivals can finish.
+     */
     @Override
     public void onOutbid(Outbox out) {
         long atMostNanos = rules.longestBackOffNanos(refusals);

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Section 2.3: a learner finds out what is chosen, and executes it in the order of the instances (section 3). A crash
- * makes it forget all this, and it learns it again.
+ * Section 2.3: a learner finds out what is chosen, and executes it in the order of the instances
+ * (section 3). A crash makes it forget all this, and it learns it again.
  */
 final class Learner {
     private final Rules rules;
@@ -39,7 +39,10 @@ final class Learner {
         return upTo;
     }
 
-    /** The last instance that the learner has executed. Clients see no ballot: an instance has one value under every ballot. */
+    /**
+     * The last instance that the learner has executed. Clients see no ballot: an instance has one
+     * value under every ballot.
+     */
     Version applied() {
         return new Version(0, upTo);
     }
@@ -86,7 +89,10 @@ final class Learner {
 
     // Clients
 
-    /** The client gets its answer as soon as its command is executed, also if another node proposes it. */
+    /**
+     * The client gets its answer as soon as its command is executed, also if another node proposes
+     * it.
+     */
     void awaits(Request request) {
         waiting.put(request.client(), request);
     }

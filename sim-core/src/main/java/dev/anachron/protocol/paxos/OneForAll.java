@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * One distinguished proposer, the leader, proposes for all (section 3, also called Multi-Paxos). The promises of its
- * phase 1 hold for every later instance, so that a command takes phase 2 only.
+ * One distinguished proposer, the leader, proposes for all (section 3, also called Multi-Paxos).
+ * The promises of its phase 1 hold for every later instance, so that a command takes phase 2 only.
  */
 record OneForAll(
         NodeContext context, Rules rules, Acceptor acceptor, Learner learner, Proposer proposer)
@@ -49,7 +49,10 @@ record OneForAll(
         }
     }
 
-    /** A new leader proposes again the values that acceptors reported, and fills the gaps between them with no-ops. */
+    /**
+     * A new leader proposes again the values that acceptors reported, and fills the gaps between
+     * them with no-ops.
+     */
     @Override
     public void onMajority(Proposing leader, SortedMap<Long, List<Proposal>> reported, Outbox out) {
         out.cancelTimer(Timeout.ONLY);
@@ -90,7 +93,10 @@ record OneForAll(
         out.setTimer(Tick.ONLY, rules.heartbeatNanos());
     }
 
-    /** Resends a proposal to the acceptors that have not accepted it for a whole heartbeat, since a message may have been lost. */
+    /**
+     * Resends a proposal to the acceptors that have not accepted it for a whole heartbeat, since a
+     * message may have been lost.
+     */
     private void sendAgain(Open old, Outbox out) {
         Accept accept = new Accept(old.proposal(), learner.upTo());
         context.peers().stream()

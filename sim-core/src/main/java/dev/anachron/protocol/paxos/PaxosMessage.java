@@ -24,7 +24,10 @@ sealed interface PaxosMessage extends Message {
         return null;
     }
 
-    /** Labels a list of proposals by its last one, with its slot (instance), so that values of different slots do not look like rivals. */
+    /**
+     * Labels a list of proposals by its last one, with its slot (instance), so that values of
+     * different slots do not look like rivals.
+     */
     private static void labelLast(List<Proposal> all, Description to) {
         if (!all.isEmpty()) {
             Proposal last = all.getLast();
@@ -34,7 +37,9 @@ sealed interface PaxosMessage extends Message {
         }
     }
 
-    /** Phase 1(a): a proposer asks for a promise, for every instance from this one on (section 3). */
+    /**
+     * Phase 1(a): a proposer asks for a promise, for every instance from this one on (section 3).
+     */
     record Prepare(long ballot, long from) implements PaxosMessage {
         @Override
         public void describe(Description to) {
@@ -97,7 +102,9 @@ sealed interface PaxosMessage extends Message {
         }
     }
 
-    /** Phase 2(b): the acceptor has accepted it, and tells its proposer, the distinguished learner. */
+    /**
+     * Phase 2(b): the acceptor has accepted it, and tells its proposer, the distinguished learner.
+     */
     record Accepted(Version at) implements PaxosMessage {
         @Override
         public void describe(Description to) {
@@ -111,8 +118,8 @@ sealed interface PaxosMessage extends Message {
     }
 
     /**
-     * Instead of either answer: the acceptor has promised a higher ballot. It need not say so, but then a
-     * proposer would go on in vain (section 2.2, at the end).
+     * Instead of either answer: the acceptor has promised a higher ballot. It need not say so, but
+     * then a proposer would go on in vain (section 2.2, at the end).
      */
     record Refused(long ballot, long promised) implements PaxosMessage {
         @Override

@@ -34,7 +34,10 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A Paxos node. It passes each message and timer to its {@link Proposer}, {@link Acceptor} or {@link Learner}, and serves the requests of clients. */
+/**
+ * A Paxos node. It passes each message and timer to its {@link Proposer}, {@link Acceptor} or
+ * {@link Learner}, and serves the requests of clients.
+ */
 final class PaxosNode implements Node {
     private static final Described OUTBID = to -> to.word("it had promised a higher ballot");
 
@@ -131,7 +134,10 @@ final class PaxosNode implements Node {
         }
     }
 
-    /** A leader ignores this message. Followers rely on each instance that it reports as chosen having been chosen in its own ballot. */
+    /**
+     * A leader ignores this message. Followers rely on each instance that it reports as chosen
+     * having been chosen in its own ballot.
+     */
     private void onChosen(Chosen chosen, Outbox out) {
         if (!proposer.policy().leads()) {
             chosen.proposals().forEach(proposal -> learner.learn(proposal, out));
@@ -149,7 +155,10 @@ final class PaxosNode implements Node {
         }
     }
 
-    /** A strong read is a command like all others, so that it sees every command that is chosen before it. */
+    /**
+     * A strong read is a command like all others, so that it sees every command that is chosen
+     * before it.
+     */
     private void onRequest(Request request, Outbox out) {
         boolean strong = request.level().equals(ConsistencyLevel.STRONG);
         if (request.command().readsOnly() && !strong) {

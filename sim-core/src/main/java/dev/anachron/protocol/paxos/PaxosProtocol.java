@@ -20,7 +20,9 @@ import dev.anachron.spi.Timer;
 
 import java.util.List;
 
-/** The {@code paxos} protocol: declares its settings, promises and messages, and creates its nodes. */
+/**
+ * The {@code paxos} protocol: declares its settings, promises and messages, and creates its nodes.
+ */
 public final class PaxosProtocol implements Protocol {
     private static final List<Setting> SETTINGS = List.of(
             Setting.choice(

@@ -8,7 +8,10 @@ import dev.anachron.spi.Request;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Decides which nodes propose, and when. {@link Proposer} runs the two phases, which do not depend on the policy, and reports their outcome here. */
+/**
+ * Decides which nodes propose, and when. {@link Proposer} runs the two phases, which do not depend
+ * on the policy, and reports their outcome here.
+ */
 sealed interface Policy permits EachForItsOwn, OneForAll {
     /** Whether this node leads: it proposes for all others. */
     boolean leads();

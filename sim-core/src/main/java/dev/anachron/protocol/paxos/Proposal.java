@@ -8,8 +8,8 @@ import dev.anachron.base.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * "A proposal consists of a proposal number and a value" (section 2.2), and of the instance that it is
- * for (section 3). An acceptor saves the proposals that it accepts.
+ * "A proposal consists of a proposal number and a value" (section 2.2), and of the instance that it
+ * is for (section 3). An acceptor saves the proposals that it accepts.
  *
  * @param at the instance and the ballot, written {@code 5@21}
  * @param value the value that may be chosen

@@ -25,8 +25,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Paxos Made Simple, section 2.2: in phase 1 a proposer finds out which value it may propose, and in phase 2 it
- * proposes this value. Its {@link Policy} decides when to begin, and what to do after each phase.
+ * Paxos Made Simple, section 2.2: in phase 1 a proposer finds out which value it may propose, and
+ * in phase 2 it proposes this value. Its {@link Policy} decides when to begin, and what to do after
+ * each phase.
  */
 final class Proposer {
     private static final Described PROMISES =
@@ -41,7 +42,10 @@ final class Proposer {
     private final Learner learner;
     private final Policy policy;
     private Role role = new Idle(null);
-    /** The proposer's last ballot. A crash makes it forget this, but the acceptor of this node has promised the ballot and remembers it. */
+    /**
+     * The proposer's last ballot. A crash makes it forget this, but the acceptor of this node has
+     * promised the ballot and remembers it.
+     */
     private long last;
     /** The highest ballot for which an acceptor has refused this proposer. */
     private long heardOf;
@@ -76,7 +80,10 @@ final class Proposer {
         return open.values();
     }
 
-    /** The node's role in the paper's words. A distinguished proposer is what other protocols call a leader. */
+    /**
+     * The node's role in the paper's words. A distinguished proposer is what other protocols call a
+     * leader.
+     */
     String title() {
         if (role instanceof Idle) {
             return "acceptor";
@@ -91,7 +98,10 @@ final class Proposer {
         return policy.leads() ? RoleKind.LEADER : RoleKind.PROPOSER;
     }
 
-    /** The ballot with which the node proposes; for an idle node, the highest one that its acceptor has promised. */
+    /**
+     * The ballot with which the node proposes; for an idle node, the highest one that its acceptor
+     * has promised.
+     */
     long ballot() {
         if (role instanceof Preparing preparing) {
             return preparing.ballot();

@@ -14,15 +14,21 @@ import org.jspecify.annotations.Nullable;
  * The state of a node as a proposer. It always is an acceptor and a learner, too.
  *
  * <ul>
- *   <li>Idle to Preparing: it has a command to propose or, with one proposer for all, misses the leader.
+ *   <li>Idle to Preparing: it has a command to propose or, with one proposer for all, misses the
+ *       leader.
  *   <li>Preparing to Proposing: a majority has promised.
- *   <li>Preparing or Proposing to Preparing: no majority answered in time; it takes a higher ballot.
+ *   <li>Preparing or Proposing to Preparing: no majority answered in time; it takes a higher
+ *       ballot.
  *   <li>Proposing to Idle: its value is chosen; a leader goes on.
- *   <li>Preparing or Proposing to Idle: an acceptor has promised a higher ballot, or another node leads.
+ *   <li>Preparing or Proposing to Idle: an acceptor has promised a higher ballot, or another node
+ *       leads.
  * </ul>
  */
 sealed interface Role {
-    /** The node proposes nothing. {@code leader} is the node that proposes for all, if this is known. */
+    /**
+     * The node proposes nothing. {@code leader} is the node that proposes for all, if this is
+     * known.
+     */
     record Idle(@Nullable NodeId leader) implements Role {}
 
     /** In phase 1, for every instance from {@code from} on. */

@@ -14,11 +14,12 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of {@link PaxosProtocol}, typed, and the rules of the paper that a scenario can break: each is a
- * method, and its known mistakes ({@link Bug}) are in it.
+ * The settings of {@link PaxosProtocol}, typed, and the rules of the paper that a scenario can
+ * break: each is a method, and its known mistakes ({@link Bug}) are in it.
  *
  * @param distinguished whether one proposer is elected and proposes for all (section 3)
- * @param minTimeoutNanos the least time that a proposer waits for a majority, or a node for its leader
+ * @param minTimeoutNanos the least time that a proposer waits for a majority, or a node for its
+ *     leader
  * @param maxTimeoutNanos the longest such time
  * @param heartbeatNanos the time between two heartbeats, and between two questions of a learner
  * @param backOffNanos the longest time that a refused proposer waits after its first refusal
@@ -60,12 +61,13 @@ record Rules(
     }
 
     /**
-     * A proposer's next ballot is above this one. It uses none twice, even after a crash (section 2.5), and one that
-     * is too low would be refused (section 2.4).
+     * A proposer's next ballot is above this one. It uses none twice, even after a crash (section
+     * 2.5), and one that is too low would be refused (section 2.4).
      *
      * @param last the proposer's last ballot, which it forgets in a crash
      * @param heardOf the highest ballot that it was refused for
-     * @param promised the highest ballot that its own acceptor has promised, which a crash does not change
+     * @param promised the highest ballot that its own acceptor has promised, which a crash does not
+     *     change
      */
     long highestKnown(long last, long heardOf, long promised) {
         if (has(Bug.CREEP)) {
@@ -76,7 +78,9 @@ record Rules(
 
     // Phase 1
 
-    /** Phase 1(b): an acceptor promises only a ballot that is higher than all that it has promised. */
+    /**
+     * Phase 1(b): an acceptor promises only a ballot that is higher than all that it has promised.
+     */
     boolean mayPromise(long ballot, long promised) {
         return ballot > promised || (ballot == promised && has(Bug.PROMISE_TWICE));
     }
@@ -86,12 +90,18 @@ record Rules(
         return !has(Bug.FORGET_PROMISE);
     }
 
-    /** A promise counts for the ballot that it was given to, not for a later one of the same proposer. */
+    /**
+     * A promise counts for the ballot that it was given to, not for a later one of the same
+     * proposer.
+     */
     boolean counts(Promise promise, long ballot) {
         return promise.ballot() == ballot || has(Bug.COUNT_STALE_PROMISES);
     }
 
-    /** The answer as the proposer understands it: unchanged, unless a bug turns a refusal into a promise. */
+    /**
+     * The answer as the proposer understands it: unchanged, unless a bug turns a refusal into a
+     * promise.
+     */
     PaxosMessage understood(PaxosMessage answer) {
         return answer instanceof Refused refused && has(Bug.COUNT_REFUSALS)
                 ? new Promise(refused.ballot(), List.of())
@@ -101,8 +111,9 @@ record Rules(
     // Phase 2
 
     /**
-     * P2c, the heart of Paxos: a proposer takes the value that was accepted with the highest ballot, among those that a
-     * majority reports. This value may have been chosen. Only if nothing is reported the proposer is free.
+     * P2c, the heart of Paxos: a proposer takes the value that was accepted with the highest
+     * ballot, among those that a majority reports. This value may have been chosen. Only if nothing
+     * is reported the proposer is free.
      *
      * <pre>
      *                      A     B     C     D     E
@@ -112,10 +123,11 @@ record Rules(
      *                      and has to propose y
      * </pre>
      *
-     * <p>Ballot 12 was free to propose y, since C, D and E had accepted nothing. With x, which most acceptors report,
-     * or with a value of its own ballot 13 would choose a second value.
+     * <p>Ballot 12 was free to propose y, since C, D and E had accepted nothing. With x, which most
+     * acceptors report, or with a value of its own ballot 13 would choose a second value.
      *
-     * @param reported the proposals for one instance that a majority of acceptors has accepted; null when there are none
+     * @param reported the proposals for one instance that a majority of acceptors has accepted;
+     *     null when there are none
      */
     Decree valueFor(@Nullable List<Proposal> reported, Decree own) {
         if (reported == null || has(Bug.PROPOSE_OWN_VALUE)) {
@@ -134,8 +146,8 @@ record Rules(
     }
 
     /**
-     * Section 2.3: a value is chosen when a majority accepts one proposal, so an acceptance counts for this proposal
-     * alone. Null when the proposal is not open any more.
+     * Section 2.3: a value is chosen when a majority accepts one proposal, so an acceptance counts
+     * for this proposal alone. Null when the proposal is not open any more.
      */
     @Nullable
     Open counted(Version accepted, SortedMap<Version, Open> open) {
@@ -149,12 +161,18 @@ record Rules(
 
     // Progress, and the state machine
 
-    /** Section 2.4: a refused proposer waits for a random time, which can be longer after each refusal. */
+    /**
+     * Section 2.4: a refused proposer waits for a random time, which can be longer after each
+     * refusal.
+     */
     long longestBackOffNanos(int refusals) {
         return has(Bug.NO_BACK_OFF) ? 0 : backOffNanos << Math.min(refusals, DOUBLINGS);
     }
 
-    /** Section 3: commands are executed in the order of their instances, so a gap stops the state machine. */
+    /**
+     * Section 3: commands are executed in the order of their instances, so a gap stops the state
+     * machine.
+     */
     @Nullable
     Proposal nextToExecute(Proposal learned, @Nullable Proposal afterLast) {
         return has(Bug.EXECUTE_PAST_GAPS) ? learned : afterLast;

@@ -1,6 +1,9 @@
 package dev.anachron.protocol.pbft;
 
-/** Rules of the paper that a scenario can break. The broken form is in {@link Rules}, beside the rule. */
+/**
+ * Rules of the paper that a scenario can break. The broken form is in {@link Rules}, beside the
+ * rule.
+ */
 public enum Bug {
     SMALL_QUORUM(
             "A quorum is f+1 replicas, so that two quorums may have only a liar in common (section 3)."),

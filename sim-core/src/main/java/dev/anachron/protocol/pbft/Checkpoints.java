@@ -12,7 +12,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Exchanges and counts the checkpoints of PBFT (section 4.3). A checkpoint that a quorum reports is <i>stable</i>, and older messages are discarded. */
+/**
+ * Exchanges and counts the checkpoints of PBFT (section 4.3). A checkpoint that a quorum reports is
+ * <i>stable</i>, and older messages are discarded.
+ */
 final class Checkpoints {
     private final Replica replica;
     private final Ordering ordering;
@@ -49,7 +52,10 @@ final class Checkpoints {
         }
     }
 
-    /** Resends the latest checkpoint. If it were lost, none would become stable, and the primary would run out of sequence numbers. */
+    /**
+     * Resends the latest checkpoint. If it were lost, none would become stable, and the primary
+     * would run out of sequence numbers.
+     */
     void repeat(Outbox out) {
         if (latest != null) {
             replica.broadcast(latest, out);
@@ -62,7 +68,10 @@ final class Checkpoints {
         }
     }
 
-    /** Counts a replica's checkpoint; returns whether f+1 replicas, and so at least one honest one, have reported it. */
+    /**
+     * Counts a replica's checkpoint; returns whether f+1 replicas, and so at least one honest one,
+     * have reported it.
+     */
     boolean onCheckpoint(NodeId from, Checkpoint checkpoint, Outbox out) {
         return count(from, checkpoint, out) >= replica.rules.oneHonest();
     }

@@ -33,7 +33,10 @@ final class Learning {
         this.viewChanges = viewChanges;
     }
 
-    /** Notes that others have decided this sequence number. The replica asks them only if it has not caught up after a timeout. */
+    /**
+     * Notes that others have decided this sequence number. The replica asks them only if it has not
+     * caught up after a timeout.
+     */
     void heardOf(long number, Outbox out) {
         if (number > replica.executed()) {
             goal = Math.max(goal, number);

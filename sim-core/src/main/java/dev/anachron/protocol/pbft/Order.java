@@ -9,7 +9,10 @@ import dev.anachron.spi.Request;
 
 import org.jspecify.annotations.Nullable;
 
-/** What PBFT agrees on for one sequence number: a client's request, or the null request that fills a gap. */
+/**
+ * What PBFT agrees on for one sequence number: a client's request, or the null request that fills a
+ * gap.
+ */
 sealed interface Order extends Described {
     /** Stands for the order in prepares and commits. No two orders have the same digest. */
     long digest();
@@ -19,7 +22,9 @@ sealed interface Order extends Described {
         return null;
     }
 
-    /** The null request: it fills gaps in a new view and does not change the state (section 4.4). */
+    /**
+     * The null request: it fills gaps in a new view and does not change the state (section 4.4).
+     */
     record Nothing() implements Order {
         static final Nothing ONLY = new Nothing();
 

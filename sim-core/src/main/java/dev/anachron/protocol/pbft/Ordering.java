@@ -65,14 +65,20 @@ final class Ordering {
         accepted.values().removeIf(proposal -> proposal.view() != replica.view());
     }
 
-    /** Whether a sequence number is in the allowed window. The window keeps a lying primary from using up all numbers. */
+    /**
+     * Whether a sequence number is in the allowed window. The window keeps a lying primary from
+     * using up all numbers.
+     */
     private boolean isBetweenWaterMarks(long number) {
         return number > lowWaterMark && number <= rules.highWaterMark(lowWaterMark);
     }
 
     // The primary
 
-    /** A request gets one number in a view, however often it is sent. It waits while no number is free. */
+    /**
+     * A request gets one number in a view, however often it is sent. It waits while no number is
+     * free.
+     */
     void propose(Request request, Outbox out) {
         if (hasNumber(request)) {
             return;
@@ -100,7 +106,10 @@ final class Ordering {
 
     // The backups
 
-    /** A backup accepts one proposal for a number; otherwise the primary could tell each replica another one. */
+    /**
+     * A backup accepts one proposal for a number; otherwise the primary could tell each replica
+     * another one.
+     */
     void onPrePrepare(NodeId from, PrePrepare message, Outbox out) {
         Proposal proposal = message.proposal();
         if (replica.hasBegun()
@@ -151,7 +160,10 @@ final class Ordering {
         }
     }
 
-    /** Counts a commit; returns whether f+1 replicas, and so at least one honest one, have sent an equal commit. */
+    /**
+     * Counts a commit; returns whether f+1 replicas, and so at least one honest one, have sent an
+     * equal commit.
+     */
     boolean onCommit(NodeId from, Commit commit, Outbox out) {
         if (!isBetweenWaterMarks(commit.at().position())) {
             return false;
@@ -216,7 +228,9 @@ final class Ordering {
                 Collections.frequency(votes(proposal.at()).commits.values(), proposal.digest()));
     }
 
-    /** The numbers that are given and not decided, with the votes that this replica has received. */
+    /**
+     * The numbers that are given and not decided, with the votes that this replica has received.
+     */
     List<Open> open() {
         List<Open> open = new ArrayList<>();
         for (Proposal proposal : accepted.values()) {
@@ -235,12 +249,17 @@ final class Ordering {
 
     // From one view to the next: section 4.4
 
-    /** The proposals that have prepared here (the paper's set P), which a view change must report. */
+    /**
+     * The proposals that have prepared here (the paper's set P), which a view change must report.
+     */
     List<Proposal> certificates() {
         return rules.certificates(prepared.values());
     }
 
-    /** Starts a new view with its first proposals (the paper's set O), which go through all phases again. */
+    /**
+     * Starts a new view with its first proposals (the paper's set O), which go through all phases
+     * again.
+     */
     void begin(List<Proposal> proposals, long stable, Outbox out) {
         accepted.clear();
         numbered.clear();

@@ -5,8 +5,8 @@ import dev.anachron.base.Version;
 import dev.anachron.spi.Durable;
 
 /**
- * The data that a replica must know after a restart: its view, and the proposals that it accepted, that prepared and
- * that were decided. If it forgot them, it could contradict itself.
+ * The data that a replica must know after a restart: its view, and the proposals that it accepted,
+ * that prepared and that were decided. If it forgot them, it could contradict itself.
  */
 sealed interface PbftDurable extends Durable
         permits Proposal,

@@ -10,7 +10,10 @@ import dev.anachron.spi.Request;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The messages between replicas. Clients sign their requests, so a liar cannot invent one. It can only claim that there was none. */
+/**
+ * The messages between replicas. Clients sign their requests, so a liar cannot invent one. It can
+ * only claim that there was none.
+ */
 sealed interface PbftMessage extends Message {
     /** The content that a liar claims for a number. */
     Order LIE = Order.Nothing.ONLY;
@@ -38,7 +41,9 @@ sealed interface PbftMessage extends Message {
         }
     }
 
-    /** A backup has accepted this proposal, and accepts no other one for the number in this view. */
+    /**
+     * A backup has accepted this proposal, and accepts no other one for the number in this view.
+     */
     record Prepare(Version at, long digest) implements PbftMessage {
         @Override
         public @Nullable Message forged(RandomStream random) {
@@ -92,7 +97,8 @@ sealed interface PbftMessage extends Message {
      *
      * @param view the view that should begin
      * @param stable the last stable checkpoint
-     * @param prepared the proposals that prepared after it at this replica, each from the latest view
+     * @param prepared the proposals that prepared after it at this replica, each from the latest
+     *     view
      */
     record ViewChange(long view, long stable, List<Proposal> prepared) implements PbftMessage {
         /** A liar cannot make certificates, but it can leave them out. */

@@ -51,7 +51,10 @@ final class Reasons {
                 to -> to.word("a stable checkpoint, since it had no sequence numbers left"));
     }
 
-    /** Says why a proposal was refused, unless it is a duplicate or older than the last stable checkpoint. */
+    /**
+     * Says why a proposal was refused, unless it is a duplicate or older than the last stable
+     * checkpoint.
+     */
     void refusesProposal(
             NodeId from, Proposal proposal, @Nullable Proposal accepted, long stable, Outbox out) {
         if (!proposal.equals(accepted) && proposal.number() > stable) {

@@ -242,7 +242,10 @@ final class Replica {
         }
     }
 
-    /** Section 4.4: "a backup is waiting for a request if it received a valid request and has not executed it". */
+    /**
+     * Section 4.4: "a backup is waiting for a request if it received a valid request and has not
+     * executed it".
+     */
     void expect(Request request, Outbox out) {
         if (hasExecuted(request)) {
             return;

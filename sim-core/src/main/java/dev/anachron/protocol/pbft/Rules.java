@@ -74,14 +74,20 @@ record Rules(int replicas, long timeoutNanos, long checkpointEvery, Set<Bug> bug
         return number % checkpointEvery == 0;
     }
 
-    /** H = h + k. The paper suggests a k of two checkpoints, so that replicas need not wait for one to become stable. */
+    /**
+     * H = h + k. The paper suggests a k of two checkpoints, so that replicas need not wait for one
+     * to become stable.
+     */
     long highWaterMark(long low) {
         return low + 2 * checkpointEvery;
     }
 
     // Section 4.4: view changes
 
-    /** After it has sent a view change, a replica ignores the old view: the new one is built from that message. */
+    /**
+     * After it has sent a view change, a replica ignores the old view: the new one is built from
+     * that message.
+     */
     boolean takesPart(boolean viewHasBegun) {
         return viewHasBegun || has(Bug.BOTH_VIEWS);
     }
@@ -98,7 +104,10 @@ record Rules(int replicas, long timeoutNanos, long checkpointEvery, Set<Bug> bug
 
     // Section 4.5.2: liveness
 
-    /** The paper leaves out how lost messages are sent again. Here a view change is repeated until the view begins. */
+    /**
+     * The paper leaves out how lost messages are sent again. Here a view change is repeated until
+     * the view begins.
+     */
     long repeatNanos() {
         return timeoutNanos / 2;
     }

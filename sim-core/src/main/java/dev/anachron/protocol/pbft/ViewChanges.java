@@ -17,7 +17,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the view changes of PBFT (section 4.4), by which replicas replace a silent or lying primary with the next one. */
+/**
+ * Runs the view changes of PBFT (section 4.4), by which replicas replace a silent or lying primary
+ * with the next one.
+ */
 final class ViewChanges {
     private final Replica replica;
     private final Ordering ordering;
@@ -185,8 +188,8 @@ final class ViewChanges {
     }
 
     /**
-     * O: for each number between <i>min-s</i> and <i>max-s</i> the request that prepared in the latest view. If none
-     * did, none can have been decided, and the null request fills the gap.
+     * O: for each number between <i>min-s</i> and <i>max-s</i> the request that prepared in the
+     * latest view. If none did, none can have been decided, and the null request fills the gap.
      */
     private static List<Proposal> proposals(long view, List<Vote> votes) {
         long stable = stable(votes);

@@ -8,8 +8,8 @@ import dev.anachron.spi.Outbox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timer that triggers view changes (sections 4.4 and 4.5.2). It runs for a request until that is executed, or
- * for a new view until that has begun and executed a request.
+ * The timer that triggers view changes (sections 4.4 and 4.5.2). It runs for a request until that
+ * is executed, or for a new view until that has begun and executed a request.
  */
 final class ViewTimer {
     private final Rules rules;
@@ -68,8 +68,8 @@ final class ViewTimer {
     }
 
     /**
-     * The replica gives up its view. T doubles only if that view was of no use. The paper does not say when T
-     * shrinks again: here, as soon as the first T would have been enough for a request.
+     * The replica gives up its view. T doubles only if that view was of no use. The paper does not
+     * say when T shrinks again: here, as soon as the first T would have been enough for a request.
      */
     void giveUpView(Outbox out) {
         stop(out);

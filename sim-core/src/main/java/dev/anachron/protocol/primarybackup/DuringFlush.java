@@ -8,8 +8,8 @@ import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 
 /**
- * Lets a node answer reads from its last flushed state while its disk is busy. No entry is sent before its flush: a restarted primary keeps
- * its epoch, and would use the position again.
+ * Lets a node answer reads from its last flushed state while its disk is busy. No entry is sent
+ * before its flush: a restarted primary keeps its epoch, and would use the position again.
  */
 final class DuringFlush implements ParallelFlush {
     private final Replica replica;

@@ -19,8 +19,8 @@ import java.util.Map;
 
 /**
  * Elects a new primary when the old one is silent: a majority promises to follow a new epoch, and
- * the node of this majority with the most up-to-date log becomes the primary. An orchestrator with a
- * majority of its own decides in the same way (Redis Sentinel, GitHub's Orchestrator); here the
+ * the node of this majority with the most up-to-date log becomes the primary. An orchestrator with
+ * a majority of its own decides in the same way (Redis Sentinel, GitHub's Orchestrator); here the
  * nodes decide themselves.
  */
 record Failover(Replica replica, Replication replication) {
@@ -42,7 +42,10 @@ record Failover(Replica replica, Replication replication) {
         becomeCandidate(false, out);
     }
 
-    /** The primary hands over to this node. If failover needs no majority, this node leads without an election. */
+    /**
+     * The primary hands over to this node. If failover needs no majority, this node leads without
+     * an election.
+     */
     void onTakeOver(TakeOver message, Outbox out) {
         if (message.epoch() != replica.epoch() || replica.role() instanceof Primary) {
             return;
@@ -54,7 +57,10 @@ record Failover(Replica replica, Replication replication) {
         }
     }
 
-    /** Keeps its own epoch until a majority agrees, so that a node that is cut off does not disturb the others. */
+    /**
+     * Keeps its own epoch until a majority agrees, so that a node that is cut off does not disturb
+     * the others.
+     */
     private void becomeCandidate(boolean planned, Outbox out) {
         Candidate candidate = new Candidate(replica.epoch() + 1, planned);
         replica.become(candidate, out);
@@ -96,8 +102,8 @@ record Failover(Replica replica, Replication replication) {
     }
 
     /**
-     * The node with the most up-to-date log: by the epoch of its last entry, then by its position. Of equal
-     * ones, the node that the old primary chose, or the first in the scenario.
+     * The node with the most up-to-date log: by the epoch of its last entry, then by its position.
+     * Of equal ones, the node that the old primary chose, or the first in the scenario.
      */
     private NodeId furthest(Candidate candidate) {
         Map<NodeId, Version> promises = candidate.promises();
@@ -142,7 +148,10 @@ record Failover(Replica replica, Replication replication) {
         }
     }
 
-    /** Of two candidates for one epoch, the first in the scenario continues. Otherwise both could block each other for ever. */
+    /**
+     * Of two candidates for one epoch, the first in the scenario continues. Otherwise both could
+     * block each other for ever.
+     */
     private boolean goesFirst(NodeId rival) {
         List<NodeId> nodes = replica.context.nodes();
         return nodes.indexOf(replica.self()) < nodes.indexOf(rival);

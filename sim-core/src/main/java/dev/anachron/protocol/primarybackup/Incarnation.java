@@ -3,8 +3,9 @@ package dev.anachron.protocol.primarybackup;
 import dev.anachron.base.NodeId;
 
 /**
- * A primary between two restarts, like a replication ID of Redis. A primary that has lost entries uses their versions again, so only the
- * incarnation tells the new entries from the old ones. Traces omit the incarnation, since it matters only after such a loss.
+ * A primary between two restarts, like a replication ID of Redis. A primary that has lost entries
+ * uses their versions again, so only the incarnation tells the new entries from the old ones.
+ * Traces omit the incarnation, since it matters only after such a loss.
  *
  * <p>A new epoch per restart would not do, since an empty disk forgets the epoch. Nor would
  * comparing the lengths of logs, since a late heartbeat looks like a loss.

@@ -11,9 +11,10 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes some weak reads return an old value, for the setting {@code lagging-reads}. A node may stand for several copies, of which a change
- * needs only a majority (Azure Cosmos DB, "Consistency levels": three of a region's four replicas). This class is the copy that was not
- * waited for: it gets each change only after {@code lagging-by}.
+ * Makes some weak reads return an old value, for the setting {@code lagging-reads}. A node may
+ * stand for several copies, of which a change needs only a majority (Azure Cosmos DB, "Consistency
+ * levels": three of a region's four replicas). This class is the copy that was not waited for: it
+ * gets each change only after {@code lagging-by}.
  */
 final class LaggingCopy {
     /** An object in a copy that has applied the log up to an entry. */
@@ -34,7 +35,10 @@ final class LaggingCopy {
         this.rules = rules;
     }
 
-    /** Remembers an object's state just before the node applies this entry, so that a read can still get the old value. */
+    /**
+     * Remembers an object's state just before the node applies this entry, so that a read can still
+     * get the old value.
+     */
     void fallBehind(Entry entry, SessionStore state) {
         if (rules.laggingReads() > 0 && entry.content() instanceof Entry.Change change) {
             forgetArrived();
@@ -57,8 +61,9 @@ final class LaggingCopy {
     }
 
     /**
-     * Decides at random whether a read asks this copy, and returns the object's old state if so. Null if the node's current state answers:
-     * also if this copy has all changes of the object, or the session has seen more than this copy.
+     * Decides at random whether a read asks this copy, and returns the object's old state if so.
+     * Null if the node's current state answers: also if this copy has all changes of the object, or
+     * the session has seen more than this copy.
      */
     @Nullable
     State draw(Request read, SessionStore state) {

@@ -10,9 +10,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Holds back strong reads until the pending changes of their object are done. This makes reads linearizable at any node for which the
- * primary waits. Such a node has every change that another node may show, so a read only waits if a change of its object is not done yet
- * (Terrace and Freedman, "Object storage on CRAQ", 2009; Azure Cosmos DB's read barrier). No clock is needed.
+ * Holds back strong reads until the pending changes of their object are done. This makes reads
+ * linearizable at any node for which the primary waits. Such a node has every change that another
+ * node may show, so a read only waits if a change of its object is not done yet (Terrace and
+ * Freedman, "Object storage on CRAQ", 2009; Azure Cosmos DB's read barrier). No clock is needed.
  */
 final class LocalReads {
     private final Replica replica;
@@ -24,7 +25,10 @@ final class LocalReads {
         this.replica = replica;
     }
 
-    /** The position of the last change of the read's object that this node has not applied, although another node may have; 0 if none. */
+    /**
+     * The position of the last change of the read's object that this node has not applied, although
+     * another node may have; 0 if none.
+     */
     long lacks(Request read, long appliedUpTo) {
         for (long position = replica.log.lastPosition(); position > appliedUpTo; position--) {
             if (replica.log.get(position).content() instanceof Entry.Change change

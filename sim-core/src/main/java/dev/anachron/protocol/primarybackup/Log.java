@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A node's log of entries, in memory. Positions begin at 1, and epochs never decrease from one entry to the next. */
+/**
+ * A node's log of entries, in memory. Positions begin at 1, and epochs never decrease from one
+ * entry to the next.
+ */
 final class Log {
     private final List<Entry> entries = new ArrayList<>();
 
@@ -17,7 +20,10 @@ final class Log {
         return versionAt(lastPosition());
     }
 
-    /** The version at a position; the version before the first entry if the log has no such position. */
+    /**
+     * The version at a position; the version before the first entry if the log has no such
+     * position.
+     */
     Version versionAt(long position) {
         return position < 1 || position > entries.size()
                 ? Version.NONE
@@ -33,7 +39,10 @@ final class Log {
         return versionAt(entry.position()).equals(entry);
     }
 
-    /** Whether the log has this entry, and not another one that got its version across a restart of the primary. */
+    /**
+     * Whether the log has this entry, and not another one that got its version across a restart of
+     * the primary.
+     */
     boolean has(Version entry, @Nullable Incarnation author) {
         Incarnation ownAuthor = authorAt(entry.position());
         boolean reused = ownAuthor != null
@@ -70,7 +79,10 @@ final class Log {
         }
     }
 
-    /** The position from which the primary should send again, if its entry at this position differs from that of this log. */
+    /**
+     * The position from which the primary should send again, if its entry at this position differs
+     * from that of this log.
+     */
     long resumeAt(long position) {
         if (position > lastPosition()) {
             return lastPosition() + 1;

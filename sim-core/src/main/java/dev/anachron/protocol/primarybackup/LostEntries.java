@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class LostEntries {
     private LostEntries() {}
 
-    /** Whether a backup's log has entries that the sender had before a restart, and has no longer. */
+    /**
+     * Whether a backup's log has entries that the sender had before a restart, and has no longer.
+     */
     static boolean areIn(Log log, Replicate message) {
         Incarnation last = lastAuthor(log, message);
         return last != null
@@ -24,7 +26,10 @@ final class LostEntries {
         return last != null && message.sender().precedes(last) && contradicts(log, message);
     }
 
-    /** Whether a late answer is about lost entries, and not about those that now have their positions. */
+    /**
+     * Whether a late answer is about lost entries, and not about those that now have their
+     * positions.
+     */
     static boolean areAcknowledgedBy(Acknowledge message, Primary primary, Log log) {
         if (message.sentNanos() >= primary.incarnation.sinceNanos()) {
             return false;

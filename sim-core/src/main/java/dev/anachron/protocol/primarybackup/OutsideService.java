@@ -10,12 +10,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A service beside the cluster that records which node is the primary, and which nodes are offline, as the control plane of
- * a cloud or ZooKeeper does. It never fails, and every running node reaches it at once. So it needs no majority of the nodes.
- * With 'outside-log' it also keeps the log, as HDFS does, and is on the larger side of a partition. {@link Supervised} is a node's side of it.
+ * A service beside the cluster that records which node is the primary, and which nodes are offline,
+ * as the control plane of a cloud or ZooKeeper does. It never fails, and every running node reaches
+ * it at once. So it needs no majority of the nodes. With 'outside-log' it also keeps the log, as
+ * HDFS does, and is on the larger side of a partition. {@link Supervised} is a node's side of it.
  */
 final class OutsideService {
-    /** The primary loses the log after this many missed heartbeats in a row, which are too many to be chance. */
+    /**
+     * The primary loses the log after this many missed heartbeats in a row, which are too many to
+     * be chance.
+     */
     private static final long LOG_ROUNDS = 10;
 
     private final List<NodeId> nodes;
@@ -29,10 +33,15 @@ final class OutsideService {
     /** For each node, how often each other node has reported since that one did. */
     private final Map<NodeId, Map<NodeId, Long>> silentRounds = new LinkedHashMap<>();
 
-    /** For each backup, the clients that have reached the primary since that backup began to miss it. */
+    /**
+     * For each backup, the clients that have reached the primary since that backup began to miss
+     * it.
+     */
     private final Map<NodeId, Set<NodeId>> clientsAtPrimary = new LinkedHashMap<>();
 
-    /** For each backup, the clients that have wanted a change there since it last heard the primary. */
+    /**
+     * For each backup, the clients that have wanted a change there since it last heard the primary.
+     */
     private final Map<NodeId, Set<NodeId>> clientsAtBackup = new LinkedHashMap<>();
 
     /** With 'outside-log', the log of the primaries. */
@@ -60,7 +69,10 @@ final class OutsideService {
         return primary;
     }
 
-    /** A node reports that it runs. The service counts reports and not time, so neither wrong clocks nor a pause of all nodes make a node seem down. */
+    /**
+     * A node reports that it runs. The service counts reports and not time, so neither wrong clocks
+     * nor a pause of all nodes make a node seem down.
+     */
     void report(NodeId running) {
         if (running.equals(primary)) {
             unaskedRounds++;
@@ -97,7 +109,10 @@ final class OutsideService {
         return isOutnumberedFor(patienceRounds);
     }
 
-    /** Whether most nodes have gone this many rounds unheard by the primary. A node that has missed over 2 reports is on neither side. */
+    /**
+     * Whether most nodes have gone this many rounds unheard by the primary. A node that has missed
+     * over 2 reports is on neither side.
+     */
     private boolean isOutnumberedFor(long rounds) {
         int reachedMinusUnreached = 0;
         for (NodeId node : nodes) {
@@ -109,7 +124,9 @@ final class OutsideService {
         return reachedMinusUnreached < 0;
     }
 
-    /** Whether no client has asked the primary for half the time after which a node counts as down. */
+    /**
+     * Whether no client has asked the primary for half the time after which a node counts as down.
+     */
     boolean isPrimaryDeserted() {
         return unaskedRounds > patienceRounds / 2;
     }

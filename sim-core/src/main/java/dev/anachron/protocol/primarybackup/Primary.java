@@ -13,7 +13,10 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a node while it is the primary: the progress of its backups, and the clients that wait. */
+/**
+ * The state of a node while it is the primary: the progress of its backups, and the clients that
+ * wait.
+ */
 final class Primary implements Role {
     /** The state of one backup as the primary knows it. */
     static final class Progress {
@@ -27,10 +30,16 @@ final class Primary implements Role {
         /** With {@link LocalReads}, the position up to which the backup has applied the log. */
         long applied;
 
-        /** Whether the settings 'replication: sync' and 'throttle' make the primary wait for the backup. */
+        /**
+         * Whether the settings 'replication: sync' and 'throttle' make the primary wait for the
+         * backup.
+         */
         boolean awaited = true;
 
-        /** If the backup is awaited again but still offline, the position that it needs to be online. */
+        /**
+         * If the backup is awaited again but still offline, the position that it needs to be
+         * online.
+         */
         long onlineAt;
 
         Progress(long next) {
@@ -48,16 +57,25 @@ final class Primary implements Role {
 
     final Incarnation incarnation;
 
-    /** The length of the log when this primary began. Until all those entries are done (may be shown to clients), its state may be behind. */
+    /**
+     * The length of the log when this primary began. Until all those entries are done (may be shown
+     * to clients), its state may be behind.
+     */
     final long inherited;
 
     /** With 'ship-every', the position up to which the primary sends its log. */
     long shipped;
 
-    /** Whether the primary has given up waiting for acknowledgements, until its backups have caught up. */
+    /**
+     * Whether the primary has given up waiting for acknowledgements, until its backups have caught
+     * up.
+     */
     boolean degraded;
 
-    /** The backup that takes over as soon as it has the whole log; until then the primary accepts no changes. Null otherwise. */
+    /**
+     * The backup that takes over as soon as it has the whole log; until then the primary accepts no
+     * changes. Null otherwise.
+     */
     @Nullable
     NodeId successor;
 
@@ -147,7 +165,10 @@ final class Primary implements Role {
         return backups.get(backup);
     }
 
-    /** The position up to which at least {@code count} backups have the log; the end of its own log if {@code count} is 0. */
+    /**
+     * The position up to which at least {@code count} backups have the log; the end of its own log
+     * if {@code count} is 0.
+     */
     long acknowledgedBy(int count, long lastPosition) {
         return count == 0 ? lastPosition : reachedBy(count, backup -> backup.acknowledged);
     }
@@ -191,7 +212,9 @@ final class Primary implements Role {
         return true;
     }
 
-    /** Removes and returns the request with the entry at this position, if its client still waits. */
+    /**
+     * Removes and returns the request with the entry at this position, if its client still waits.
+     */
     @Nullable
     Request takeWaiting(NodeId client, long position) {
         Waiting waiter = waiting.get(client);

@@ -18,13 +18,15 @@ sealed interface PrimaryBackupMessage extends Message {
     // A primary and its backups
 
     /**
-     * Primary to backup: append these entries, with which my log ends; without entries, a heartbeat.
+     * Primary to backup: append these entries, with which my log ends; without entries, a
+     * heartbeat.
      *
      * @param previous the entry before the first of {@code entries}
      * @param previousAuthor the primary that created that entry; null at the start of the log
      * @param done the position up to which changes count as done, so that clients may be answered
      * @param sentNanos when it was sent, by the primary's clock; the answer repeats it
-     * @param wallNanos when it was sent, by the primary's wall clock, if backups need to know how old their copies are
+     * @param wallNanos when it was sent, by the primary's wall clock, if backups need to know how
+     *     old their copies are
      */
     record Replicate(
             long epoch,
@@ -113,8 +115,8 @@ sealed interface PrimaryBackupMessage extends Message {
     }
 
     /**
-     * Primary to backup: my log counts as done up to this entry (Liskov and Cowling, "Viewstamped replication revisited",
-     * section 4.1, step 6).
+     * Primary to backup: my log counts as done up to this entry (Liskov and Cowling, "Viewstamped
+     * replication revisited", section 4.1, step 6).
      */
     record Commit(long epoch, Version done, @Nullable Incarnation author)
             implements PrimaryBackupMessage {
@@ -276,7 +278,10 @@ sealed interface PrimaryBackupMessage extends Message {
         }
     }
 
-    /** Watcher to replica: I have your report of that instant, and will not miss you until 'failover-after' has passed. */
+    /**
+     * Watcher to replica: I have your report of that instant, and will not miss you until
+     * 'failover-after' has passed.
+     */
     record Lease(long epoch, long sentNanos) implements PrimaryBackupMessage {
         @Override
         public void describe(Description to) {
@@ -289,7 +294,10 @@ sealed interface PrimaryBackupMessage extends Message {
         }
     }
 
-    /** Watcher to the other watchers, or a supervised backup to the other backups: I do not hear this primary. */
+    /**
+     * Watcher to the other watchers, or a supervised backup to the other backups: I do not hear
+     * this primary.
+     */
     record Missed(long epoch, NodeId primary) implements PrimaryBackupMessage {
         @Override
         public void describe(Description to) {

@@ -28,9 +28,15 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Registers primary-backup replication with the simulator: declares its settings, rejects impossible ones, and creates its nodes. */
+/**
+ * Registers primary-backup replication with the simulator: declares its settings, rejects
+ * impossible ones, and creates its nodes.
+ */
 public final class PrimaryBackupProtocol implements Protocol {
-    /** The primary can be replaced, or has a lease that can end. Watchers keep their timers even if they do not decide. */
+    /**
+     * The primary can be replaced, or has a lease that can end. Watchers keep their timers even if
+     * they do not decide.
+     */
     private static final Requirement PRIMARY_CAN_END = new Requirement(
                     "a 'failover' other than 'none'",
                     situation -> !situation.settings().choice("failover").equals("none")
@@ -223,7 +229,10 @@ public final class PrimaryBackupProtocol implements Protocol {
             GroupCommit.SETTING,
             ParallelFlush.SETTING);
 
-    /** The outside service of each shard; null unless this object is {@linkplain #opened for one run}. */
+    /**
+     * The outside service of each shard; null unless this object is
+     * {@linkplain #opened for one run}.
+     */
     private final @Nullable Map<List<NodeId>, OutsideService> services;
 
     public PrimaryBackupProtocol() {
@@ -269,7 +278,9 @@ public final class PrimaryBackupProtocol implements Protocol {
         return Promises.KEPT;
     }
 
-    /** Only a failover by majority is certain to find a new primary after a hand-over that was lost. */
+    /**
+     * Only a failover by majority is certain to find a new primary after a hand-over that was lost.
+     */
     @Override
     public Liveness liveness(Deployment deployment) {
         Settings settings = deployment.settings();

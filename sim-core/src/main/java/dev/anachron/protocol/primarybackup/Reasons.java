@@ -10,7 +10,10 @@ import dev.anachron.spi.internal.RuleLog;
 
 import java.util.List;
 
-/** Records in the trace why a replica refuses or waits, one method per reason. The explanation of a run quotes these phrases; they change nothing. */
+/**
+ * Records in the trace why a replica refuses or waits, one method per reason. The explanation of a
+ * run quotes these phrases; they change nothing.
+ */
 final class Reasons {
     private final Replica replica;
     private List<NodeId> watchers = List.of();
@@ -120,7 +123,10 @@ final class Reasons {
 
     // Clients
 
-    /** Records why this node sent a client to the primary, which the redirection itself does not say. */
+    /**
+     * Records why this node sent a client to the primary, which the redirection itself does not
+     * say.
+     */
     void redirects(Request request, Outbox out) {
         if (request.command().readsOnly() && Requests.acceptsAnyCopy(request)) {
             String why = replica.isReadReplica()
@@ -247,7 +253,10 @@ final class Reasons {
                 + ")";
     }
 
-    /** Records the reason if the primary acknowledges a change that fewer backups have than its settings demand. */
+    /**
+     * Records the reason if the primary acknowledges a change that fewer backups have than its
+     * settings demand.
+     */
     void acknowledges(Primary primary, Outbox out) {
         Rules rules = replica.rules;
         if (primary.degraded) {

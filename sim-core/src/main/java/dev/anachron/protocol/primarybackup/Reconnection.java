@@ -2,12 +2,17 @@ package dev.anachron.protocol.primarybackup;
 
 import org.jspecify.annotations.Nullable;
 
-/** Makes a backup ignore its restarted primary until the backup's next periodic attempt to connect (PostgreSQL's wal_retrieve_retry_interval). */
+/**
+ * Makes a backup ignore its restarted primary until the backup's next periodic attempt to connect
+ * (PostgreSQL's wal_retrieve_retry_interval).
+ */
 final class Reconnection {
     private final long everyNanos;
     private @Nullable Incarnation lastPrimary;
 
-    /** When the backup last heard its primary, which is the moment of the crash within a heartbeat. */
+    /**
+     * When the backup last heard its primary, which is the moment of the crash within a heartbeat.
+     */
     private long heardNanos;
 
     private long nextAttemptNanos = Long.MIN_VALUE;

@@ -23,9 +23,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a node with data: an epoch, a role, a log, and the store that results from the log. It saves and restores this state,
- * applies entries and answers their clients, and tracks how long the primary is trusted. The parts of the protocol ({@link Replication},
- * {@link Failover}, {@link Requests}) work on it.
+ * The state of a node with data: an epoch, a role, a log, and the store that results from the log.
+ * It saves and restores this state, applies entries and answers their clients, and tracks how long
+ * the primary is trusted. The parts of the protocol ({@link Replication}, {@link Failover},
+ * {@link Requests}) work on it.
  */
 final class Replica {
     final NodeContext context;
@@ -44,7 +45,10 @@ final class Replica {
     /** The position up to which changes count as done, so that clients may have their answers. */
     private long done;
 
-    /** Changes up to here are safe. With {@link LocalReads}, the primary's are done only when its backups have applied them. */
+    /**
+     * Changes up to here are safe. With {@link LocalReads}, the primary's are done only when its
+     * backups have applied them.
+     */
     private long committed;
 
     /** By the wall clock: the replica shows all changes that were done before this moment. */
@@ -118,7 +122,10 @@ final class Replica {
         }
     }
 
-    /** Whether the replica may show less than before its restart, since it does not save how much is done. */
+    /**
+     * Whether the replica may show less than before its restart, since it does not save how much is
+     * done.
+     */
     boolean isRecovering() {
         return done < restoredLength && log.versionAt(done).epoch() < epoch;
     }
@@ -177,7 +184,10 @@ final class Replica {
         out.note(new Fact.Role(role.text(), "epoch", epoch, role instanceof Primary, role.kind()));
     }
 
-    /** Whether this is a primary that no peer can depose: it has no fencing, or obeys only the watchers. */
+    /**
+     * Whether this is a primary that no peer can depose: it has no fencing, or obeys only the
+     * watchers.
+     */
     boolean ignoresLaterEpochs() {
         boolean waitsForWatchers = rules.failover() == Rules.Failover.WATCHERS;
         return role instanceof Primary
@@ -208,14 +218,20 @@ final class Replica {
         return primary;
     }
 
-    /** Fetches the end of the outside log. Every entry is written there first, so this node's log can only be shorter. */
+    /**
+     * Fetches the end of the outside log. Every entry is written there first, so this node's log
+     * can only be shorter.
+     */
     private void copyMissing(Log outside, Outbox out) {
         for (Entry entry : outside.between(log.lastPosition() + 1, outside.lastPosition())) {
             store(entry, out);
         }
     }
 
-    /** Appends the epoch's first entry again if a restart has lost it, since no change is done before the log has an entry of this epoch. */
+    /**
+     * Appends the epoch's first entry again if a restart has lost it, since no change is done
+     * before the log has an entry of this epoch.
+     */
     void reopenEpoch(Primary primary, Outbox out) {
         if (epoch > 1 && log.last().epoch() < epoch) {
             append(primary, new Entry.EpochBegins(), out);
@@ -257,7 +273,10 @@ final class Replica {
         return trustsUntilNanos;
     }
 
-    /** When a lease ends: a node that answered a message sent at {@code heardNanos} promises no other epoch before the returned time. */
+    /**
+     * When a lease ends: a node that answered a message sent at {@code heardNanos} promises no
+     * other epoch before the returned time.
+     */
     long leaseUntilNanos(long heardNanos) {
         return heardNanos + rules.minSuspectNanos();
     }
@@ -274,18 +293,27 @@ final class Replica {
         }
     }
 
-    /** A watcher has confirmed a report. The lease counts from the report's sending, since the watcher's time began no earlier (Gray and Cheriton). */
+    /**
+     * A watcher has confirmed a report. The lease counts from the report's sending, since the
+     * watcher's time began no earlier (Gray and Cheriton).
+     */
     void heardBy(NodeId watcher, long sentNanos) {
         watchersNanos.merge(watcher, sentNanos, Math::max);
     }
 
-    /** Whether a majority of the watchers has heard the replica so recently that they cannot have promoted another node. */
+    /**
+     * Whether a majority of the watchers has heard the replica so recently that they cannot have
+     * promoted another node.
+     */
     boolean isWatched() {
         long heardNanos = watchedNanos();
         return heardNanos != Long.MIN_VALUE && nowNanos() < leaseUntilNanos(heardNanos);
     }
 
-    /** The latest moment since which a majority of the watchers has heard the replica; {@link Long#MIN_VALUE} if none has. */
+    /**
+     * The latest moment since which a majority of the watchers has heard the replica;
+     * {@link Long#MIN_VALUE} if none has.
+     */
     long watchedNanos() {
         return watchersNanos.values().stream()
                 .sorted(Comparator.reverseOrder())
@@ -403,7 +431,9 @@ final class Replica {
         return wallNanos() - copyNanos <= rules.maxStalenessNanos();
     }
 
-    /** Commits all entries up to this position. With {@link LocalReads}, a primary shows them later. */
+    /**
+     * Commits all entries up to this position. With {@link LocalReads}, a primary shows them later.
+     */
     void doneUpTo(long position, Outbox out) {
         committed = Math.max(committed, position);
         if (!(rules.localReads() && role instanceof Primary)) {

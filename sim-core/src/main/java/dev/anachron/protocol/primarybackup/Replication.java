@@ -17,9 +17,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Both sides of replication: the primary sends its log, and backups store and acknowledge it. The primary does not wait for answers, and
- * starts again from the position at which a backup misses an entry. This class also decides when a change is done, which means that its
- * client gets the answer, and whether the primary still holds its lease.
+ * Both sides of replication: the primary sends its log, and backups store and acknowledge it. The
+ * primary does not wait for answers, and starts again from the position at which a backup misses an
+ * entry. This class also decides when a change is done, which means that its client gets the
+ * answer, and whether the primary still holds its lease.
  */
 final class Replication {
     private final Replica replica;
@@ -64,8 +65,8 @@ final class Replication {
     }
 
     /**
-     * Replication ends with an error if a backup is ahead of its primary (PostgreSQL, walsender.c: "ahead of the WAL flush
-     * position"; MySQL: "Replica has more GTIDs than the source has").
+     * Replication ends with an error if a backup is ahead of its primary (PostgreSQL, walsender.c:
+     * "ahead of the WAL flush position"; MySQL: "Replica has more GTIDs than the source has").
      */
     private boolean stopsFollowing(Replicate message) {
         if (rules.backupAhead() == Rules.BackupAhead.STOPS
@@ -125,7 +126,10 @@ final class Replication {
         }
     }
 
-    /** A standby that replays its log shows a change even if no client has been told yet that it is done. */
+    /**
+     * A standby that replays its log shows a change even if no client has been told yet that it is
+     * done.
+     */
     void onReplay(Replay replay, Outbox out) {
         if (replay.epoch() != replica.epoch() || replica.log.lastPosition() < replay.upTo()) {
             return; // another primary's log has replaced this one
@@ -162,7 +166,10 @@ final class Replication {
         }
     }
 
-    /** Sets the timer to just after the next multiple of the period, when a disk with the same period has flushed. */
+    /**
+     * Sets the timer to just after the next multiple of the period, when a disk with the same
+     * period has flushed.
+     */
     private void awaitShipping(Outbox out) {
         long passedNanos = Math.floorMod(replica.nowNanos(), rules.shipNanos());
         out.setTimer(PrimaryBackupTimer.Ship.ONLY, rules.shipNanos() - passedNanos + 1);
@@ -244,7 +251,10 @@ final class Replication {
         }
     }
 
-    /** An offline backup that answers promptly is first awaited again, and is online once it has all changes that it missed. */
+    /**
+     * An offline backup that answers promptly is first awaited again, and is online once it has all
+     * changes that it missed.
+     */
     private void readmit(NodeId backup, Primary.Progress progress) {
         OutsideService service = replica.service;
         if (service == null || service.isOnline(backup) || service.epoch() != replica.epoch()) {
@@ -302,7 +312,10 @@ final class Replication {
         }
     }
 
-    /** Also tells the backups of a new commit. Otherwise they would show a change only with the next change or heartbeat. */
+    /**
+     * Also tells the backups of a new commit. Otherwise they would show a change only with the next
+     * change or heartbeat.
+     */
     void advanceAndTell(Primary primary, Outbox out) {
         long before = replica.committed();
         advance(primary, out);
@@ -318,7 +331,10 @@ final class Replication {
         primary.backups().keySet().forEach(backup -> out.send(backup, commit));
     }
 
-    /** Semi-synchronous replication waits for a limited time only, and then continues without acknowledgements. */
+    /**
+     * Semi-synchronous replication waits for a limited time only, and then continues without
+     * acknowledgements.
+     */
     private void updateDegradeTimer(Primary primary, long before, Outbox out) {
         Degrade timer = new Degrade(replica.epoch());
         boolean waits = replica.done() < replica.log.lastPosition();
@@ -338,7 +354,9 @@ final class Replication {
         }
     }
 
-    /** The backups that lack a change which is older than 'max-staleness', if the primary throttles. */
+    /**
+     * The backups that lack a change which is older than 'max-staleness', if the primary throttles.
+     */
     List<NodeId> lagging(Primary primary) {
         if (!rules.throttles()) {
             return List.of();
@@ -354,7 +372,10 @@ final class Replication {
         return List.of();
     }
 
-    /** Whether some backup's next answer is not overdue by more than the greatest lag (Redis, refreshGoodSlavesCount). */
+    /**
+     * Whether some backup's next answer is not overdue by more than the greatest lag (Redis,
+     * refreshGoodSlavesCount).
+     */
     boolean hasGoodBackup(Primary primary) {
         return rules.maxLagNanos() == SimTime.NEVER
                 || primary.heardByNanos(1)

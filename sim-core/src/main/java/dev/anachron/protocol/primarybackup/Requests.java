@@ -17,7 +17,10 @@ import dev.anachron.spi.internal.RuleLog;
 
 import org.jspecify.annotations.Nullable;
 
-/** Answers, redirects or refuses the requests of clients. The primary serves changes and strong reads, any node serves other reads. */
+/**
+ * Answers, redirects or refuses the requests of clients. The primary serves changes and strong
+ * reads, any node serves other reads.
+ */
 final class Requests {
     private static final Described HANDING_OVER = to -> to.word("handing-over");
     private static final Described CATCHING_UP = to -> to.word("catching-up");
@@ -90,7 +93,10 @@ final class Requests {
                 || read.level().equals(ConsistencyLevel.SESSION);
     }
 
-    /** With an outside log, only read replicas stand in for the primary, and only once the client has tried that. */
+    /**
+     * With an outside log, only read replicas stand in for the primary, and only once the client
+     * has tried that.
+     */
     boolean needsPrimary(Request read) {
         return replica.rules.outsideLog()
                 && ((read.forLeader() && read.attempt() == 1) || !replica.isReadReplica());
@@ -221,7 +227,10 @@ final class Requests {
         return reached && (replica.has(Bug.TOKEN_WITHOUT_EPOCH) || replica.log.has(token));
     }
 
-    /** Whether the entry of a session's token can no longer arrive: an entry of a later epoch is at or before its position. */
+    /**
+     * Whether the entry of a session's token can no longer arrive: an entry of a later epoch is at
+     * or before its position.
+     */
     private boolean isAbandoned(Version token) {
         long position = Math.min(token.position(), replica.applied().position());
         return replica.log.versionAt(position).epoch() > token.epoch();

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Backup to Candidate: it has not heard the primary for {@code failover-after}.
- *   <li>Candidate to Primary: a majority no longer hears the primary, and this node has the most up-to-date log among them.
- *   <li>Candidate to Backup: another node has a more up-to-date log, or a primary was heard after all.
+ *   <li>Candidate to Primary: a majority no longer hears the primary, and this node has the most
+ *       up-to-date log among them.
+ *   <li>Candidate to Backup: another node has a more up-to-date log, or a primary was heard after
+ *       all.
  *   <li>Primary to Backup: it hears of a later epoch, with fencing; or it hands over.
  * </ul>
  */

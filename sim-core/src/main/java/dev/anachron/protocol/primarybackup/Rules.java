@@ -29,9 +29,11 @@ import java.util.Set;
  * @param tellNanos the time after which they tell an old primary, once they hear it again, that its
  *     epoch is over
  * @param countsFromPing whether a node is silent only from the first ping that it does not answer
- * @param maxLagNanos how long the answers of all backups may be overdue before the primary refuses changes
+ * @param maxLagNanos how long the answers of all backups may be overdue before the primary refuses
+ *     changes
  * @param backupAhead what a backup does if it has entries that its primary has lost
- * @param maxStalenessNanos the greatest age of a copy that answers a bounded read; {@link SimTime#NEVER} without such reads
+ * @param maxStalenessNanos the greatest age of a copy that answers a bounded read;
+ *     {@link SimTime#NEVER} without such reads
  * @param throttles whether the primary refuses changes while a backup lags by more than that
  * @param localReads whether backups answer strong reads
  * @param laggingReads the share of weak reads that ask a {@link LaggingCopy}
@@ -41,8 +43,10 @@ import java.util.Set;
  * @param outsideLog whether the outside service keeps the log
  * @param readReplicas with an outside log, the number of backups that answer reads
  * @param recoversAlone whether a restarted primary counts its whole log as done
- * @param reconnectNanos the time between a backup's attempts to reach a primary that has crashed; 0 for none
- * @param shipNanos the time between the moments at which the primary sends its new entries; 0 for none
+ * @param reconnectNanos the time between a backup's attempts to reach a primary that has crashed; 0
+ *     for none
+ * @param shipNanos the time between the moments at which the primary sends its new entries; 0 for
+ *     none
  * @param retryFailoverNanos how long a watcher makes no attempt after one in which it took part
  * @param tiltNanos how long a watcher does not act after a gap in its time
  * @param bugs the broken rules
@@ -123,7 +127,10 @@ record Rules(
         FURTHEST_LOG,
         /** The first in the scenario, whatever its log has. */
         FIRST,
-        /** A replica that was in sync when the old primary was last heard; if there was none, no replica is promoted. */
+        /**
+         * A replica that was in sync when the old primary was last heard; if there was none, no
+         * replica is promoted.
+         */
         IN_SYNC,
         /**
          * One that has all changes of which clients could know when the old primary was last heard.
@@ -214,7 +221,10 @@ record Rules(
         return maxStalenessNanos != SimTime.NEVER;
     }
 
-    /** The time from a node's last answer until a watcher calls it silent (sentinel.c, act_ping_time). */
+    /**
+     * The time from a node's last answer until a watcher calls it silent (sentinel.c,
+     * act_ping_time).
+     */
     long silentAfterNanos() {
         return countsFromPing ? heartbeatNanos : 0;
     }

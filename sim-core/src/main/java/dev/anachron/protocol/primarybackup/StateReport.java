@@ -7,7 +7,10 @@ import dev.anachron.spi.Spelling;
 
 import java.util.List;
 
-/** Turns a replica's role, log positions and leases into the {@link NodeState} that reports show and that faults choose their targets by. */
+/**
+ * Turns a replica's role, log positions and leases into the {@link NodeState} that reports show and
+ * that faults choose their targets by.
+ */
 record StateReport(Replica replica) {
 
     NodeState state() {

@@ -15,17 +15,21 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A node's part in failover by an {@link OutsideService}: it reports to the service, takes silent backups offline, and takes over as
- * primary. A primary that is down is always replaced. One that is cut off is replaced only if clients want changes on the other side, and
- * that side has more nodes, or as many and all the clients. The successor is the first node in the scenario that is online, whatever its
- * log has. With an outside log, the larger side needs no clients.
+ * A node's part in failover by an {@link OutsideService}: it reports to the service, takes silent
+ * backups offline, and takes over as primary. A primary that is down is always replaced. One that
+ * is cut off is replaced only if clients want changes on the other side, and that side has more
+ * nodes, or as many and all the clients. The successor is the first node in the scenario that is
+ * online, whatever its log has. With an outside log, the larger side needs no clients.
  */
 final class Supervised {
     private final Replica replica;
     private final Replication replication;
     private final OutsideService service;
 
-    /** This backup and the others that have told it that they miss the primary; empty while it hears the primary. */
+    /**
+     * This backup and the others that have told it that they miss the primary; empty while it hears
+     * the primary.
+     */
     private final Set<NodeId> suspecting = new LinkedHashSet<>();
 
     private long missedEpoch;
@@ -39,7 +43,10 @@ final class Supervised {
         this.service = service;
     }
 
-    /** Takes the role that the service has given it. With any fencing, an old primary already refuses requests before that. */
+    /**
+     * Takes the role that the service has given it. With any fencing, an old primary already
+     * refuses requests before that.
+     */
     void obey(Outbox out) {
         if (service.epoch() <= replica.epoch()) {
             return;
@@ -92,7 +99,10 @@ final class Supervised {
 
     // The primary
 
-    /** Dynamic quorum: with 'sync', a majority stays online. With 'throttle', the primary waits for a backup that lags. */
+    /**
+     * Dynamic quorum: with 'sync', a majority stays online. With 'throttle', the primary waits for
+     * a backup that lags.
+     */
     private void dropSilentBackups(Primary primary, Outbox out) {
         if (replica.rules.throttles() || replica.epoch() < service.epoch()) {
             return;
@@ -217,7 +227,10 @@ final class Supervised {
         return wanted && (suspectingCount > others || (suspectingCount == others && deserted));
     }
 
-    /** Whether this node is the first available one. If no limit on lost changes is promised, a node that is offline is better than none. */
+    /**
+     * Whether this node is the first available one. If no limit on lost changes is promised, a node
+     * that is offline is better than none.
+     */
     private boolean isNextPrimary(Predicate<NodeId> available) {
         List<NodeId> online = service.online().stream().filter(available).toList();
         boolean anyNode = online.isEmpty()

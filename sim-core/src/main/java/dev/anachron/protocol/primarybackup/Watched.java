@@ -33,8 +33,9 @@ record Watched(Replica replica, Replication replication) {
     }
 
     /**
-     * A backup is in sync if it has all changes of which clients could know. An asynchronous one never has them under load, so it
-     * suffices that it had the whole log lately (Kafka's replica.lag.time.max.ms).
+     * A backup is in sync if it has all changes of which clients could know. An asynchronous one
+     * never has them under load, so it suffices that it had the whole log lately (Kafka's
+     * replica.lag.time.max.ms).
      */
     private boolean isInSync(Primary.@Nullable Progress backup) {
         return backup != null

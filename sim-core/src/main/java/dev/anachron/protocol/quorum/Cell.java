@@ -14,11 +14,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions that a replica holds of one object: none, one, or several of which none replaces another (Dynamo, section 4.4). Such
- * concurrent versions are siblings. A cell merges with another one, and yields the value that a client reads.
+ * The versions that a replica holds of one object: none, one, or several of which none replaces
+ * another (Dynamo, section 4.4). Such concurrent versions are siblings. A cell merges with another
+ * one, and yields the value that a client reads.
  *
  * @param siblings in the order of their versions
- * @param parts with {@code updates: merge}, the changes of a counter, set or list since it was last written as a whole; otherwise none
+ * @param parts with {@code updates: merge}, the changes of a counter, set or list since it was last
+ *     written as a whole; otherwise none
  */
 record Cell(List<Sibling> siblings, Parts parts) implements Described {
     static final Cell EMPTY = new Cell(List.of());
@@ -32,8 +34,9 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
     }
 
     /**
-     * The value that a client reads. Sets are merged, as a client of Dynamo merges its carts (section 4.4), so an item
-     * that was removed in one version and is in another comes back. Beside other versions, a deleted one has no value.
+     * The value that a client reads. Sets are merged, as a client of Dynamo merges its carts
+     * (section 4.4), so an item that was removed in one version and is in another comes back.
+     * Beside other versions, a deleted one has no value.
      */
     Value value() {
         return parts.isEmpty() ? valueOfSiblings() : parts.appliedTo(valueOfSiblings());

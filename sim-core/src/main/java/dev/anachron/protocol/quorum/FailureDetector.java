@@ -10,7 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The setting {@code down-after}: a node that is silent for this long counts as down (Dynamo, section 4.8.3). */
+/**
+ * The setting {@code down-after}: a node that is silent for this long counts as down (Dynamo,
+ * section 4.8.3).
+ */
 record FailureDetector(NodeContext context, Rules rules) {
     /** The nodes that count as down, each with the time for which it has counted as down. */
     record Down(SortedMap<NodeId, Long> nanos, Outbox out) {

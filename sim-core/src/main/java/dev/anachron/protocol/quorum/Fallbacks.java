@@ -9,9 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Lets a coordinator finish a request without the replicas that count as down. With {@code sloppy}, the next nodes of the ring that are up
- * take their places (riak_core_apl). If too few nodes are left, they are the quorum: Riak then runs several fallbacks on one node, and
- * CouchDB accepts what it got. A replica that is only slow is waited for.
+ * Lets a coordinator finish a request without the replicas that count as down. With {@code sloppy},
+ * the next nodes of the ring that are up take their places (riak_core_apl). If too few nodes are
+ * left, they are the quorum: Riak then runs several fallbacks on one node, and CouchDB accepts what
+ * it got. A replica that is only slow is waited for.
  */
 final class Fallbacks {
     /** The limit of checks per round, so that a round ends even if its messages were lost. */
@@ -42,7 +43,10 @@ final class Fallbacks {
         return rules.fallsBack() && !round.isAnswered() && ++round.checks < MOST_CHECKS;
     }
 
-    /** The checks together outlast {@code down-after}, so a round learns that its silent replica is down. */
+    /**
+     * The checks together outlast {@code down-after}, so a round learns that its silent replica is
+     * down.
+     */
     long nextCheckNanos() {
         return Math.max(rules.replicaTimeoutNanos(), rules.downAfterNanos() / (MOST_CHECKS - 2));
     }
@@ -89,7 +93,9 @@ final class Fallbacks {
         coordinator.proceed(round, out);
     }
 
-    /** Adds stand-ins to the round, and returns each with the replica that it replaces (its home). */
+    /**
+     * Adds stand-ins to the round, and returns each with the replica that it replaces (its home).
+     */
     private SortedMap<NodeId, NodeId> chooseStandIns(
             Round round, List<NodeId> downReplicas, FailureDetector.Down down) {
         round.homes.keySet().removeIf(down::has);
@@ -107,7 +113,10 @@ final class Fallbacks {
         return homes;
     }
 
-    /** Lowers the quorum to the nodes that are up. A node that answered before it went down still counts. */
+    /**
+     * Lowers the quorum to the nodes that are up. A node that answered before it went down still
+     * counts.
+     */
     private void settleForThoseUp(Round round, FailureDetector.Down down) {
         List<NodeId> usableNodes = context.nodes().stream()
                 .filter(node -> (round.written() == null

@@ -12,17 +12,23 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The setting {@code reads-from: fastest}: a read asks only a quorum, the replicas that answered fastest, and the others if
- * these are slow (Cassandra's dynamic snitch and speculative retry).
+ * The setting {@code reads-from: fastest}: a read asks only a quorum, the replicas that answered
+ * fastest, and the others if these are slow (Cassandra's dynamic snitch and speculative retry).
  */
 final class FastestReplicas {
-    /** This often, a read asks all replicas, so that one which was slow can become the fastest again. */
+    /**
+     * This often, a read asks all replicas, so that one which was slow can become the fastest
+     * again.
+     */
     private static final long MEASURE_EVERY_NANOS = SimTime.SECOND;
 
     private final NodeContext context;
     private final Coordinator coordinator;
 
-    /** The time that each replica took for its latest answer. A replica that has missed a read has none. */
+    /**
+     * The time that each replica took for its latest answer. A replica that has missed a read has
+     * none.
+     */
     private final NavigableMap<NodeId, Long> tookNanos = new TreeMap<>();
 
     private long nextMeasurementNanos = Long.MIN_VALUE;

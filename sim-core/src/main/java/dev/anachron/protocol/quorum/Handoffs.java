@@ -7,8 +7,8 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Timer;
 
 /**
- * Sends a node's hints to the replicas that they are for, until these have them or the hints expire. A hint is a write kept for a replica
- * that was unreachable.
+ * Sends a node's hints to the replicas that they are for, until these have them or the hints
+ * expire. A hint is a write kept for a replica that was unreachable.
  */
 final class Handoffs {
     private static final Timer HANDOFF_DUE = new HandoffDue();
@@ -19,7 +19,10 @@ final class Handoffs {
     private final FailureDetector detector;
     private final long startedNanos;
 
-    /** With a failure detector, the timer rests while there is no hint, so that a run of many days stays quick. */
+    /**
+     * With a failure detector, the timer rests while there is no hint, so that a run of many days
+     * stays quick.
+     */
     private boolean resting;
 
     /** Time to send the hints. */
@@ -45,7 +48,10 @@ final class Handoffs {
         }
     }
 
-    /** Restarts the resting timer if there is a hint. The timer fires when it would have fired without the rest. */
+    /**
+     * Restarts the resting timer if there is a hint. The timer fires when it would have fired
+     * without the rest.
+     */
     void resume(Outbox out) {
         if (resting && replica.hasHints()) {
             resting = false;

@@ -11,7 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The writes that a node keeps for other replicas. They pile up during a partition, so no request looks at all of them. */
+/**
+ * The writes that a node keeps for other replicas. They pile up during a partition, so no request
+ * looks at all of them.
+ */
 final class Hints {
     private final List<Hint> all = new ArrayList<>();
     private final SortedMap<NodeId, Integer> countsByHome = new TreeMap<>();

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The setting {@code updates: merge}: a counter, set or list consists of parts, which replicas merge one by one. So a change
- * needs no read, and overwrites no other change.
+ * The setting {@code updates: merge}: a counter, set or list consists of parts, which replicas
+ * merge one by one. So a change needs no read, and overwrites no other change.
  *
  * @param counter the additions of each coordinator (Cassandra's shards)
  * @param counted the version of each coordinator's latest addition
@@ -39,7 +39,10 @@ record Parts(
                 || command instanceof Command.Append;
     }
 
-    /** The one part that a command changes, starting from these parts. {@code place} is the coordinator's place in the list of nodes. */
+    /**
+     * The one part that a command changes, starting from these parts. {@code place} is the
+     * coordinator's place in the list of nodes.
+     */
     Parts changedBy(Command command, Version version, long place) {
         PnCounter newCounter = NONE.counter;
         SortedMap<Long, Version> newCounted = NONE.counted;
@@ -73,7 +76,10 @@ record Parts(
                 Maps.union(appended, other.appended, (kept, _) -> kept));
     }
 
-    /** The parts that a write or delete of the whole object leaves. A deleted counter takes no later addition (CASSANDRA-7346). */
+    /**
+     * The parts that a write or delete of the whole object leaves. A deleted counter takes no later
+     * addition (CASSANDRA-7346).
+     */
     Parts after(Sibling whole) {
         Version version = whole.version();
         SortedMap<String, LwwMap.Entry> laterItems = new TreeMap<>(items.entries());
@@ -104,7 +110,10 @@ record Parts(
         return newer;
     }
 
-    /** Whether merging would change the other parts. A coordinator whose disk lost its count has newer versions with lower counts. */
+    /**
+     * Whether merging would change the other parts. A coordinator whose disk lost its count has
+     * newer versions with lower counts.
+     */
     boolean addsTo(Parts other) {
         return !newerThan(other).isEmpty() || !other.counter.merge(counter).equals(other.counter);
     }

@@ -12,13 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A state of an object on which replicas shall agree. It is the whole object and not a change of it, so that a proposal
- * needs only the one before it (Rystsov, "CASPaxos: replicated state machines without logs", 2018).
+ * A state of an object on which replicas shall agree. It is the whole object and not a change of
+ * it, so that a proposal needs only the one before it (Rystsov, "CASPaxos: replicated state
+ * machines without logs", 2018).
  *
  * @param ballot the proposal's number; the proposal with the highest one counts
  * @param cell the object
- * @param told the answer to the latest change of each client, so that a request takes effect once, even if it is sent again or if another
- *     coordinator finishes it
+ * @param told the answer to the latest change of each client, so that a request takes effect once,
+ *     even if it is sent again or if another coordinator finishes it
  */
 record Proposal(Version ballot, Cell cell, SortedMap<NodeId, ClientReply> told)
         implements Described {

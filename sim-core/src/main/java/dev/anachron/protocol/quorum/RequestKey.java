@@ -5,8 +5,8 @@ import dev.anachron.base.NodeId;
 import dev.anachron.spi.Request;
 
 /**
- * Names an attempt of a client's request. Replicas repeat it in their answers, so that a coordinator does not count an
- * answer to an earlier attempt, the stale round:
+ * Names an attempt of a client's request. Replicas repeat it in their answers, so that a
+ * coordinator does not count an answer to an earlier attempt, the stale round:
  *
  * <pre>
  *   c1                   n1, which coordinates              n2, n3
@@ -15,7 +15,8 @@ import dev.anachron.spi.Request;
  *                        PutReply c1#7.1 arrives   <-----   n2 still has version 5
  * </pre>
  *
- * <p>If the late answer counted for attempt 2, then n1 would tell c1 that a quorum of two has version 6.
+ * <p>If the late answer counted for attempt 2, then n1 would tell c1 that a quorum of two has
+ * version 6.
  */
 record RequestKey(NodeId client, long serial, long attempt) implements Comparable<RequestKey> {
     static RequestKey of(Request request) {

@@ -6,11 +6,15 @@ import dev.anachron.spi.Outbox;
 import java.util.List;
 
 /**
- * Asks further replicas for a read at level {@code session}. One replica is enough for a read, unless it lacks the newest version that the
- * client has written or read. That version is the session's token (Terry and others, Session Guarantees, 1994).
+ * Asks further replicas for a read at level {@code session}. One replica is enough for a read,
+ * unless it lacks the newest version that the client has written or read. That version is the
+ * session's token (Terry and others, Session Guarantees, 1994).
  */
 record SessionReads(Coordinator coordinator, Reasons reasons) {
-    /** Asks the remaining replicas. The request fails once all of them have replied with older versions. */
+    /**
+     * Asks the remaining replicas. The request fails once all of them have replied with older
+     * versions.
+     */
     void onOlderVersions(Round round, Outbox out) {
         List<NodeId> unasked = coordinator.detector.down(out).others(round.replicas).stream()
                 .filter(node -> !round.contacted.contains(node))

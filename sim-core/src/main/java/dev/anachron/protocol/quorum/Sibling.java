@@ -11,12 +11,16 @@ import dev.anachron.spi.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One version of an object, and the rule for which other versions it replaces. Versions that do not replace each other are siblings.
+ * One version of an object, and the rule for which other versions it replaces. Versions that do not
+ * replace each other are siblings.
  *
  * @param value the value of this version; nil for an object that was deleted: a tombstone
- * @param version the number that the write's coordinator gave it, a time or a count, and this coordinator
- * @param past the versions that it replaces; null if it replaces every one with a smaller number (the last write wins)
- * @param origin the client's write that made it; null unless the write replaced the whole value and versions are dotted
+ * @param version the number that the write's coordinator gave it, a time or a count, and this
+ *     coordinator
+ * @param past the versions that it replaces; null if it replaces every one with a smaller number
+ *     (the last write wins)
+ * @param origin the client's write that made it; null unless the write replaced the whole value and
+ *     versions are dotted
  */
 record Sibling(
         Value value,
@@ -24,8 +28,9 @@ record Sibling(
         @Nullable VersionVector past,
         @Nullable Origin origin) implements Described {
     /**
-     * A write's place among those of its client. A client that got no answer does not know its write's version, and its next write may have
-     * another coordinator. Then only the origin tells a replica which of the two to keep.
+     * A write's place among those of its client. A client that got no answer does not know its
+     * write's version, and its next write may have another coordinator. Then only the origin tells
+     * a replica which of the two to keep.
      */
     record Origin(NodeId client, long serial) {
         static Origin of(Request request) {

@@ -5,17 +5,21 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 
 /**
- * The setting {@code ties: value}: of two versions with one number, a delete wins, and else the greater value (Cassandra,
- * Cells.resolveRegular).
+ * The setting {@code ties: value}: of two versions with one number, a delete wins, and else the
+ * greater value (Cassandra, Cells.resolveRegular).
  *
- * <p>Checkers order writes by their versions, so this class encodes the value's rank in the version's epoch: (rank + 1) * 1000 + the
- * coordinator's place among the nodes. The value 7 from n2 has the epoch 8002.
+ * <p>Checkers order writes by their versions, so this class encodes the value's rank in the
+ * version's epoch: (rank + 1) * 1000 + the coordinator's place among the nodes. The value 7 from n2
+ * has the epoch 8002.
  */
 final class ValueTies {
     /** The limit of nodes in a cluster, and so of a coordinator's place among them. */
     private static final long MAX_NODES = 1000;
 
-    /** Only this many bytes of a value count for its rank, since the report's JavaScript keeps an epoch exactly only up to 2^53. */
+    /**
+     * Only this many bytes of a value count for its rank, since the report's JavaScript keeps an
+     * epoch exactly only up to 2^53.
+     */
     private static final int RANKED_BYTES = 5;
 
     private static final int WIDE_CHARACTER = 0xFF;
@@ -52,7 +56,10 @@ final class ValueTies {
         return rank;
     }
 
-    /** Compares two versions as the store does. Long values that begin alike have one rank, and the rest of them decides. */
+    /**
+     * Compares two versions as the store does. Long values that begin alike have one rank, and the
+     * rest of them decides.
+     */
     static int compare(Sibling sibling, Sibling other) {
         Version first = sibling.version();
         Version second = other.version();

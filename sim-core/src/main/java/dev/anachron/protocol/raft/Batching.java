@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Merges two queued messages for one receiver: two AppendEntries into one, or two successful replies into the later one (dissertation, section 10.2.2). */
+/**
+ * Merges two queued messages for one receiver: two AppendEntries into one, or two successful
+ * replies into the later one (dissertation, section 10.2.2).
+ */
 final class Batching {
     private Batching() {}
 

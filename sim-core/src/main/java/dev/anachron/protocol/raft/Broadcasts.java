@@ -11,13 +11,17 @@ import dev.anachron.spi.Outbox;
 import java.util.List;
 
 /**
- * Sends a leader's entries, snapshots and heartbeats to its followers, and renews its lease from their answers. Each broadcast is a round;
- * a round that a majority has acknowledged proves that the leader still led when it was sent (dissertation, section 6.4).
+ * Sends a leader's entries, snapshots and heartbeats to its followers, and renews its lease from
+ * their answers. Each broadcast is a round; a round that a majority has acknowledged proves that
+ * the leader still led when it was sent (dissertation, section 6.4).
  */
 final class Broadcasts {
     private final Server server;
     private final long leaseNanos;
-    /** The limit of one message. A follower that lacks more gets the next message as soon as it answers. */
+    /**
+     * The limit of one message. A follower that lacks more gets the next message as soon as it
+     * answers.
+     */
     private final int entriesAtMost;
     /** The followers that keep no log. */
     private final List<NodeId> arbiters;
@@ -36,7 +40,10 @@ final class Broadcasts {
         }
     }
 
-    /** Tells followers of a new commit at once, as etcd does. With {@code late-commits}, some learn of it only with the next message. */
+    /**
+     * Tells followers of a new commit at once, as etcd does. With {@code late-commits}, some learn
+     * of it only with the next message.
+     */
     void tellCommit(Leader leader, Outbox out) {
         double late = server.settings.lateCommits();
         if (late == 0) {
@@ -84,8 +91,9 @@ final class Broadcasts {
     }
 
     /**
-     * Sends on at once if a follower lacks a full message of entries. Call this only when the follower has acknowledged something new: each
-     * duplicate of an answer would start another chain of messages.
+     * Sends on at once if a follower lacks a full message of entries. Call this only when the
+     * follower has acknowledged something new: each duplicate of an answer would start another
+     * chain of messages.
      */
     void sendMore(Leader leader, Leader.Progress progress, Outbox out) {
         if (server.log.lastIndex() - progress.nextIndex >= entriesAtMost - 1) {
@@ -99,7 +107,10 @@ final class Broadcasts {
         out.send(follower, new InstallSnapshot(server.currentTerm(), server.snapshot(), round));
     }
 
-    /** With pipelining the leader assumes that the entries arrive, and does not repeat them (dissertation, section 10.2.2). */
+    /**
+     * With pipelining the leader assumes that the entries arrive, and does not repeat them
+     * (dissertation, section 10.2.2).
+     */
     private void send(Leader.Progress progress, AppendEntries append, Outbox out) {
         if (server.settings.pipelining()) {
             progress.nextIndex = append.lastNewIndex() + 1;

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends the commands of clients to the log, executes them once they are committed, and answers the clients. A retry gets the stored
- * result (Raft paper, section 8).
+ * Appends the commands of clients to the log, executes them once they are committed, and answers
+ * the clients. A retry gets the stored result (Raft paper, section 8).
  */
 final class Commands {
     private final Server server;
@@ -28,7 +28,9 @@ final class Commands {
     /** An entry and the latest time at which it can have been created. */
     private record Stamped(Version entry, long latestNanos) {}
 
-    /** By client: the latest write that this server has proposed to the leader and not executed yet. */
+    /**
+     * By client: the latest write that this server has proposed to the leader and not executed yet.
+     */
     private final Map<NodeId, Request> proposed = new TreeMap<>();
 
     Commands(Server server) {
@@ -36,8 +38,8 @@ final class Commands {
     }
 
     /**
-     * Section 8: a command that was executed before is answered with the stored result; a new one becomes an entry.
-     * Returns whether an entry was appended, which then has to be replicated.
+     * Section 8: a command that was executed before is answered with the stored result; a new one
+     * becomes an entry. Returns whether an entry was appended, which then has to be replicated.
      */
     boolean onCommand(Leader leader, Request request, Outbox out) {
         if (isExecuted(request, out)) {
@@ -59,12 +61,17 @@ final class Commands {
         return true;
     }
 
-    /** Whether the server recognises the command as executed; its client is told if it still waits. */
+    /**
+     * Whether the server recognises the command as executed; its client is told if it still waits.
+     */
     boolean isExecuted(Request request, Outbox out) {
         return server.recognisesRetries() && wasExecuted(request, out);
     }
 
-    /** Like {@link #isExecuted}, but also if retries are not recognised: for a command that this server has forwarded. */
+    /**
+     * Like {@link #isExecuted}, but also if retries are not recognised: for a command that this
+     * server has forwarded.
+     */
     boolean wasExecuted(Request request, Outbox out) {
         Replica.Session session = server.replica.session(request.client());
         if (session == null || request.serial() > session.serial()) {
@@ -93,8 +100,8 @@ final class Commands {
     }
 
     /**
-     * A change that is acknowledged as soon as it is in the leader's own log. The next leader may remove it. Only a
-     * plain write has a result before it is executed.
+     * A change that is acknowledged as soon as it is in the leader's own log. The next leader may
+     * remove it. Only a plain write has a result before it is executed.
      */
     private boolean onEventualChange(Leader leader, Request request, Outbox out) {
         Version known = server.recognisesRetries() ? unexecuted(request) : null;

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Drops the copies of a request that the network made, as TCP would. Used with {@code deduplicate: false}: a client may repeat a change,
- * but the network cannot.
+ * Drops the copies of a request that the network made, as TCP would. Used with
+ * {@code deduplicate: false}: a client may repeat a change, but the network cannot.
  */
 final class Connections {
     private final Map<Connection, Request> latest = new LinkedHashMap<>();

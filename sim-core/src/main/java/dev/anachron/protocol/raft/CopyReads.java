@@ -14,8 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Answers session, eventual and bounded reads from this server's own copy of the store. A session read needs a copy that includes the last
- * entry that its client has seen (its token); a bounded read needs a copy that is certainly not too old.
+ * Answers session, eventual and bounded reads from this server's own copy of the store. A session
+ * read needs a copy that includes the last entry that its client has seen (its token); a bounded
+ * read needs a copy that is certainly not too old.
  */
 final class CopyReads {
     /** The estimated age for each missing entry: {@link Bug#LAG_ESTIMATE}. */
@@ -76,8 +77,9 @@ final class CopyReads {
     }
 
     /**
-     * Whether another entry was committed in place of the one that the session has seen. The session's entry was acknowledged before a
-     * majority had it. Terms never decrease in a log, so it cannot follow an entry of a later term either.
+     * Whether another entry was committed in place of the one that the session has seen. The
+     * session's entry was acknowledged before a majority had it. Terms never decrease in a log, so
+     * it cannot follow an entry of a later term either.
      */
     private boolean isLost(Version seen) {
         Version applied = server.replica.applied();
@@ -170,7 +172,10 @@ final class CopyReads {
         }
     }
 
-    /** Reads the state at a closed timestamp, if that is not too old. All entries committed before such a timestamp are applied here. */
+    /**
+     * Reads the state at a closed timestamp, if that is not too old. All entries committed before
+     * such a timestamp are applied here.
+     */
     private void onPastRead(Request request, Outbox out) {
         Past.State state = server.past.readable();
         long nowNanos = server.context.clock().wallNanos();

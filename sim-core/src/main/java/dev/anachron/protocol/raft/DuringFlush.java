@@ -9,8 +9,9 @@ import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 
 /**
- * Decides what a server may do while its disk flushes: answer reads from its last flushed state, forward requests, and send entries before
- * they are on its own disk (dissertation, section 10.2.1).
+ * Decides what a server may do while its disk flushes: answer reads from its last flushed state,
+ * forward requests, and send entries before they are on its own disk (dissertation, section
+ * 10.2.1).
  */
 final class DuringFlush implements ParallelFlush {
     private final Server server;
@@ -45,8 +46,8 @@ final class DuringFlush implements ParallelFlush {
     }
 
     /**
-     * Whether a message may leave before the flush. Never one that commits an unflushed entry, as a single voter's would, and none with
-     * {@code separate-heartbeats}, as in hashicorp/raft.
+     * Whether a message may leave before the flush. Never one that commits an unflushed entry, as a
+     * single voter's would, and none with {@code separate-heartbeats}, as in hashicorp/raft.
      */
     @Override
     public boolean sendsEarly(Message message) {

@@ -20,8 +20,8 @@ import dev.anachron.spi.Outbox;
 import java.util.List;
 
 /**
- * Leader election (Raft paper, sections 5.2 and 5.4.1): votes, stands for election and takes office. It also makes a leader step down when
- * no majority answers.
+ * Leader election (Raft paper, sections 5.2 and 5.4.1): votes, stands for election and takes
+ * office. It also makes a leader step down when no majority answers.
  */
 final class Elections {
     private final Server server;
@@ -68,7 +68,10 @@ final class Elections {
         out.send(candidate, new VoteReply(server.currentTerm(), granted));
     }
 
-    /** Dissertation, section 9.6: answers whether it would vote for that server, and changes no state. */
+    /**
+     * Dissertation, section 9.6: answers whether it would vote for that server, and changes no
+     * state.
+     */
     void onPreVote(NodeId candidate, PreVote ask, Outbox out) {
         if (!rules.answersPreVote(ask.term(), server.currentTerm())) {
             reasons.ignoresPreVote(candidate, out);
@@ -206,7 +209,10 @@ final class Elections {
         replication.advanceCommit(leader, out);
     }
 
-    /** Dissertation, section 6.2: a leader without a majority steps down, so that clients look for another one. */
+    /**
+     * Dissertation, section 6.2: a leader without a majority steps down, so that clients look for
+     * another one.
+     */
     void onCheckQuorum(CheckQuorum check, Outbox out) {
         if (!(server.role() instanceof Leader leader) || check.term() != server.currentTerm()) {
             return;
@@ -231,7 +237,10 @@ final class Elections {
         }
     }
 
-    /** hashicorp/raft, checkLeaderLease: the time counts from the last answers, not from the last check. */
+    /**
+     * hashicorp/raft, checkLeaderLease: the time counts from the last answers, not from the last
+     * check.
+     */
     private void checkLeaderLease(Leader leader, CheckQuorum check, Outbox out) {
         long leftNanos = server.settings.stepDownNanos() - (server.nowNanos() - leader.heardNanos);
         if (leftNanos > 0) {

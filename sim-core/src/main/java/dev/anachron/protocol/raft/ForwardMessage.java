@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Messages between a follower that serves a client and its leader. */
 sealed interface ForwardMessage extends Message {
-    /** A client's request for the leader of this term. No later leader takes it, so the follower can learn that it was lost. */
+    /**
+     * A client's request for the leader of this term. No later leader takes it, so the follower can
+     * learn that it was lost.
+     */
     record Forward(long term, Request request) implements ForwardMessage, ForwardedRequest {
         @Override
         public @Nullable Message forged(RandomStream random) {

@@ -7,8 +7,8 @@ enum ForwardMode {
     /** The follower asks the leader, and passes its answer on (dissertation, section 6.2). */
     RELAY,
     /**
-     * The follower has the leader append a change or confirm a read index, and answers from its own state
-     * (dissertation, section 6.4).
+     * The follower has the leader append a change or confirm a read index, and answers from its own
+     * state (dissertation, section 6.4).
      */
     PROPOSE
 }

@@ -19,8 +19,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a follower forward its clients' requests to the leader, and answer when the leader has ({@link ForwardMode}). If the leader changes
- * meanwhile, a read starts again, and a relayed change that was lost is refused.
+ * Lets a follower forward its clients' requests to the leader, and answer when the leader has
+ * ({@link ForwardMode}). If the leader changes meanwhile, a read starts again, and a relayed change
+ * that was lost is refused.
  */
 final class Forwarding {
     private static final Phrase LEADER_CHANGED = new Phrase("leader-changed");
@@ -109,7 +110,10 @@ final class Forwarding {
         }
     }
 
-    /** Whether this server leads the request's term, and still replicates to the sender. A removed sender would wait for its entry in vain. */
+    /**
+     * Whether this server leads the request's term, and still replicates to the sender. A removed
+     * sender would wait for its entry in vain.
+     */
     static boolean isForThisLeader(Server server, Forward forward) {
         NodeId follower = forward.request().router();
         return server.role() instanceof Leader leader
@@ -152,7 +156,10 @@ final class Forwarding {
         }
     }
 
-    /** After every event: answers confirmed reads, and handles the requests whose leader has changed. */
+    /**
+     * After every event: answers confirmed reads, and handles the requests whose leader has
+     * changed.
+     */
     void proceed(Outbox out) {
         if (!confirmed.isEmpty()) {
             answerConfirmed(out);
@@ -181,7 +188,10 @@ final class Forwarding {
         confirmed.removeIf(confirmed -> confirmed.index <= applied);
     }
 
-    /** A read, or a request that has waited for a leader, can start again at once. The fate of a change is known when an entry of a later term is applied. */
+    /**
+     * A read, or a request that has waited for a leader, can start again at once. The fate of a
+     * change is known when an entry of a later term is applied.
+     */
     private void checkLeader(Forwarded open, Outbox out) {
         Request request = open.request;
         if (request.command().readsOnly() || open.leader == null) {

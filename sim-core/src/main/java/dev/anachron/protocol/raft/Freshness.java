@@ -3,9 +3,10 @@ package dev.anachron.protocol.raft;
 import dev.anachron.protocol.raft.RaftMessage.AppendEntries;
 
 /**
- * Tracks how old a follower's copy is, for bounded reads. The follower has applied all entries that were committed before
- * {@code closedNanos}, by the leader's wall clock. CockroachDB calls that a closed timestamp (Taft and others, SIGMOD 2020, section 3.4).
- * This time is lost in a crash, like the copy.
+ * Tracks how old a follower's copy is, for bounded reads. The follower has applied all entries that
+ * were committed before {@code closedNanos}, by the leader's wall clock. CockroachDB calls that a
+ * closed timestamp (Taft and others, SIGMOD 2020, section 3.4). This time is lost in a crash, like
+ * the copy.
  */
 final class Freshness {
     private long closedNanos = AppendEntries.NOTHING_CLOSED;

@@ -8,9 +8,10 @@ import dev.anachron.protocol.raft.RaftTimer.SendHeartbeat;
 import dev.anachron.spi.Outbox;
 
 /**
- * Sends and answers heartbeats that do not wait for disks, as hashicorp/raft does in separate threads. They prove that the leader lives and
- * still leads (section 5.2; dissertation, section 6.4), and nothing about any log. So they may overtake a write that is under way. A
- * heartbeat of another term is not answered; only AppendEntries changes a term.
+ * Sends and answers heartbeats that do not wait for disks, as hashicorp/raft does in separate
+ * threads. They prove that the leader lives and still leads (section 5.2; dissertation, section
+ * 6.4), and nothing about any log. So they may overtake a write that is under way. A heartbeat of
+ * another term is not answered; only AppendEntries changes a term.
  */
 final class Heartbeats {
     private final Server server;

@@ -16,8 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's volatile state (Raft paper, Figure 2): the progress of each follower, what a majority has reached, the clients that wait, and
- * pending changes of members or leader. A round is one broadcast to all followers, counted from 1.
+ * A leader's volatile state (Raft paper, Figure 2): the progress of each follower, what a majority
+ * has reached, the clients that wait, and pending changes of members or leader. A round is one
+ * broadcast to all followers, counted from 1.
  */
 final class Leader implements Role {
     private static final Group[] NO_GROUPS = {};
@@ -35,7 +36,10 @@ final class Leader implements Role {
         private transient Group[] groups = NO_GROUPS;
         /** The latest round in which it denied having an entry that it had acknowledged. */
         long deniedRound;
-        /** For a server that is being added: its {@code matchIndex} at the last check, and when that last changed. */
+        /**
+         * For a server that is being added: its {@code matchIndex} at the last check, and when that
+         * last changed.
+         */
         private long watchedIndex = -1;
 
         private long watchedNanos;
@@ -87,7 +91,10 @@ final class Leader implements Role {
         }
     }
 
-    /** A client's latest command and the index of its entry; the request is null once it is answered. */
+    /**
+     * A client's latest command and the index of its entry; the request is null once it is
+     * answered.
+     */
     private static final class Waiting {
         long index;
 
@@ -101,7 +108,10 @@ final class Leader implements Role {
     /** The last entry that it has acknowledged before its commit, with {@code read-uncommitted}. */
     long acknowledgedIndex;
 
-    /** The leader serves no client before this moment of its clock, since its predecessor may still hold a lease. */
+    /**
+     * The leader serves no client before this moment of its clock, since its predecessor may still
+     * hold a lease.
+     */
     long servesFromNanos = Long.MIN_VALUE;
 
     /** The latest acknowledged round at the last check of the quorum. */
@@ -122,7 +132,9 @@ final class Leader implements Role {
         final Majority indexes;
         final Majority rounds;
 
-        /** A leader that is about to be removed does not count itself (dissertation, section 4.2.2). */
+        /**
+         * A leader that is about to be removed does not count itself (dissertation, section 4.2.2).
+         */
         Group(Progress[] progress, boolean isMember) {
             this.progress = progress;
             this.indexes = new Majority(progress.length, isMember);
@@ -130,7 +142,10 @@ final class Leader implements Role {
         }
     }
 
-    /** One group; during joint consensus, one for the new members and one for the old ones (section 6). */
+    /**
+     * One group; during joint consensus, one for the new members and one for the old ones (section
+     * 6).
+     */
     private transient Group[] groups = NO_GROUPS;
 
     /** The servers that get entries and do not count for majorities. */
@@ -138,7 +153,10 @@ final class Leader implements Role {
 
     /** The changes that an operator requested and that have not started. */
     final Queue<Administer> changes = new ArrayDeque<>();
-    /** By node, the round in which its change was requested. The requests of one round are one joint change. */
+    /**
+     * By node, the round in which its change was requested. The requests of one round are one joint
+     * change.
+     */
     final Map<NodeId, Long> requestedIn = new LinkedHashMap<>();
 
     /** The safety check of the first requested change, while that check waits for answers. */
@@ -153,7 +171,10 @@ final class Leader implements Role {
     /** Whether any server has been asked to stand in this term: voters ignore the lease then. */
     boolean hasSentTimeoutNow;
 
-    /** For the explanation of a run: the highest round that was acknowledged before this leader had begun it. */
+    /**
+     * For the explanation of a run: the highest round that was acknowledged before this leader had
+     * begun it.
+     */
     transient long foreignRound;
 
     Leader(long term, Server server) {
@@ -165,7 +186,10 @@ final class Leader implements Role {
         reconfigure(server);
     }
 
-    /** Starts to send entries to this node. It counts for majorities once it is in the configuration. */
+    /**
+     * Starts to send entries to this node. It counts for majorities once it is in the
+     * configuration.
+     */
     void teach(NodeId node, long lastIndex) {
         followers.put(node, new Progress(node, lastIndex + 1));
     }
@@ -218,9 +242,9 @@ final class Leader implements Role {
     }
 
     /**
-     * A follower denies having an entry that it has acknowledged: the refusal is late, or the follower's disk has
-     * lost the entry, which the paper excludes. The leader can only send the same entries again, and does so once in
-     * a round.
+     * A follower denies having an entry that it has acknowledged: the refusal is late, or the
+     * follower's disk has lost the entry, which the paper excludes. The leader can only send the
+     * same entries again, and does so once in a round.
      */
     boolean isFirstDenialInRound(Progress follower) {
         boolean first = follower.deniedRound < rounds.latest();

@@ -9,13 +9,15 @@ import java.util.List;
 /**
  * The reads that a leader has not answered yet, and its lease.
  *
- * <p>A pause after a read's own lease check does no harm, since that check lies between call and answer. A read becomes stale if it joins a
- * batch that was checked before the pause, so there are the settings {@code read-batch} and {@code lease-check}. A read can join such a
- * batch because a woken process reads its sockets before its timers, as an event loop over epoll does.
+ * <p>A pause after a read's own lease check does no harm, since that check lies between call and
+ * answer. A read becomes stale if it joins a batch that was checked before the pause, so there are
+ * the settings {@code read-batch} and {@code lease-check}. A read can join such a batch because a
+ * woken process reads its sockets before its timers, as an event loop over epoll does.
  */
 final class LeaderReads {
     /**
-     * A read that waits until a majority has acknowledged a later round (dissertation, section 6.4).
+     * A read that waits until a majority has acknowledged a later round (dissertation, section
+     * 6.4).
      *
      * @param request the read
      * @param round the round to wait for
@@ -89,7 +91,9 @@ final class LeaderReads {
         return taken;
     }
 
-    /** A majority has acknowledged heartbeats that were sent at this instant of the leader's clock. */
+    /**
+     * A majority has acknowledged heartbeats that were sent at this instant of the leader's clock.
+     */
     void extendLease(long sentAtNanos, long leaseNanos) {
         leaseUntilNanos = Math.max(leaseUntilNanos, SimTime.plus(sentAtNanos, leaseNanos));
     }

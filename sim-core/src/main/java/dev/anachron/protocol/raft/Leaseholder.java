@@ -5,14 +5,18 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 
 /**
- * A replica that serves clients although another one leads, as in CockroachDB. This server sends writes to the leader, and acknowledges
- * them after it has executed them itself. So its own state has every acknowledged write, and it can answer reads from that alone.
+ * A replica that serves clients although another one leads, as in CockroachDB. This server sends
+ * writes to the leader, and acknowledges them after it has executed them itself. So its own state
+ * has every acknowledged write, and it can answer reads from that alone.
  */
 final class Leaseholder {
     private final Server server;
     private final Reads reads;
     private final Commands commands;
-    /** The last index of its log when it started. Until that entry is executed, its state may lack acknowledged writes. */
+    /**
+     * The last index of its log when it started. Until that entry is executed, its state may lack
+     * acknowledged writes.
+     */
     private final long lastAtStart;
 
     Leaseholder(Server server, Reads reads, Commands commands) {
@@ -22,7 +26,10 @@ final class Leaseholder {
         this.lastAtStart = server.log.lastIndex();
     }
 
-    /** Handles the request, or redirects the client to the leaseholder. Returns false if the request is left to the leader. */
+    /**
+     * Handles the request, or redirects the client to the leaseholder. Returns false if the request
+     * is left to the leader.
+     */
     boolean takes(Request request, Outbox out) {
         NodeId holder = server.leaseholder();
         if (holder == null || holder.equals(request.router())) {

@@ -25,7 +25,9 @@ record LogEntry(Version version, Content content) implements RaftDurable {
     /** The content of an entry. */
     sealed interface Content extends Described {}
 
-    /** A leader's first entry. Once it is committed, the leader knows the commit index (section 8). */
+    /**
+     * A leader's first entry. Once it is committed, the leader knows the commit index (section 8).
+     */
     record NoOp() implements Content {
         @Override
         public void describe(Description to) {
@@ -34,9 +36,11 @@ record LogEntry(Version version, Content content) implements RaftDurable {
     }
 
     /**
-     * The members of the cluster from this entry on, in the scenario's order (dissertation, section 4.1).
+     * The members of the cluster from this entry on, in the scenario's order (dissertation, section
+     * 4.1).
      *
-     * @param old the members before, while majorities of both are needed (joint consensus, section 6); else empty
+     * @param old the members before, while majorities of both are needed (joint consensus, section
+     *     6); else empty
      */
     record Configuration(List<NodeId> members, List<NodeId> old) implements Content, MemberList {
         /** A configuration in which one majority is enough. */
@@ -134,7 +138,10 @@ record LogEntry(Version version, Content content) implements RaftDurable {
         return version.epoch();
     }
 
-    /** A forged copy: another command, or a configuration without one member. Null if there is nothing to forge. */
+    /**
+     * A forged copy: another command, or a configuration without one member. Null if there is
+     * nothing to forge.
+     */
     @Nullable
     LogEntry forged(RandomStream random) {
         if (content instanceof ClientCommand honest) {
@@ -152,7 +159,10 @@ record LogEntry(Version version, Content content) implements RaftDurable {
         return null;
     }
 
-    /** The same as the default method, but repeated so that the JIT compiler can inline {@code describe}. A message may have many entries. */
+    /**
+     * The same as the default method, but repeated so that the JIT compiler can inline
+     * {@code describe}. A message may have many entries.
+     */
     @Override
     public void mixInto(Fingerprint to) {
         describe(to);

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offers Raft as a replicated log to another protocol, such as a shard of a database. That protocol appends records, and its {@link Reader}
- * gets them once they are committed.
+ * Offers Raft as a replicated log to another protocol, such as a shard of a database. That protocol
+ * appends records, and its {@link Reader} gets them once they are committed.
  */
 public final class LogServer implements ReplicatedLog {
     private final RaftNode raft;

@@ -3,8 +3,9 @@ package dev.anachron.protocol.raft;
 import java.util.Arrays;
 
 /**
- * Computes for a leader the highest number that a majority of servers has reached: with log indexes 7, 5 and 2, that is 5. The numbers only
- * grow, so it is enough to count the servers beyond the last result. The result changes only when these are a majority.
+ * Computes for a leader the highest number that a majority of servers has reached: with log indexes
+ * 7, 5 and 2, that is 5. The numbers only grow, so it is enough to count the servers beyond the
+ * last result. The result changes only when these are a majority.
  */
 final class Majority {
     /** The numbers of the other servers, and last that of the leader if it is a member. */

@@ -15,8 +15,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Lets a leader add and remove servers, one at a time (dissertation, chapter 4) or through joint consensus (section 6 of the paper): a
- * configuration is an entry of the log, and a server uses the latest in its log, committed or not (section 4.1).
+ * Lets a leader add and remove servers, one at a time (dissertation, chapter 4) or through joint
+ * consensus (section 6 of the paper): a configuration is an entry of the log, and a server uses the
+ * latest in its log, committed or not (section 4.1).
  */
 final class Membership {
     private final Server server;
@@ -29,7 +30,10 @@ final class Membership {
         this.broadcasts = broadcasts;
     }
 
-    /** A member cannot be added again. Only members can be removed, and not the last one. Waiting changes count. */
+    /**
+     * A member cannot be added again. Only members can be removed, and not the last one. Waiting
+     * changes count.
+     */
     boolean isPossible(Administer change) {
         if (!(server.role() instanceof Leader leader)) {
             return false;
@@ -55,12 +59,18 @@ final class Membership {
         return next;
     }
 
-    /** The servers that change in one step with this one: joint consensus takes any number (section 6). */
+    /**
+     * The servers that change in one step with this one: joint consensus takes any number (section
+     * 6).
+     */
     private List<NodeId> whole(Administer change) {
         return server.settings.joint() ? change.together() : List.of(change.node());
     }
 
-    /** Only a leader changes the configuration. Changes that it has not started when it is deposed are lost. */
+    /**
+     * Only a leader changes the configuration. Changes that it has not started when it is deposed
+     * are lost.
+     */
     void onChange(Administer change, Outbox out) {
         List<NodeId> nodes = whole(change);
         boolean complete = change.node().equals(nodes.getLast());
@@ -168,7 +178,10 @@ final class Membership {
         }
     }
 
-    /** Figure 4.1, AddServer RPC: the change is aborted if the new server makes no progress for an election timeout. */
+    /**
+     * Figure 4.1, AddServer RPC: the change is aborted if the new server makes no progress for an
+     * election timeout.
+     */
     private boolean givesUp(Leader leader, NodeId node, Outbox out) {
         Leader.Progress progress = leader.of(node);
         if (progress.stalledNanos(server.nowNanos()) <= server.settings.maxElectionNanos()) {
@@ -189,7 +202,10 @@ final class Membership {
         }
     }
 
-    /** Section 6: all changes that were asked for, at once, as soon as the new servers have caught up. */
+    /**
+     * Section 6: all changes that were asked for, at once, as soon as the new servers have caught
+     * up.
+     */
     private void changeAll(Leader leader, Outbox out) {
         List<NodeId> old = server.members();
         List<NodeId> next = planned(leader);

@@ -11,10 +11,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a follower's earlier values, so that it can answer a bounded read as of {@code lagNanos} ago. A timestamp is closed when the
- * follower has applied all entries committed before it. CockroachDB's followers answer only at timestamps that their leader has closed, and
- * the leader closes them {@code kv.closed_timestamp.target_duration} behind its own clock (Taft and others, SIGMOD 2020, section 3.4). This
- * history is lost in a crash, like the copy.
+ * Keeps a follower's earlier values, so that it can answer a bounded read as of {@code lagNanos}
+ * ago. A timestamp is closed when the follower has applied all entries committed before it.
+ * CockroachDB's followers answer only at timestamps that their leader has closed, and the leader
+ * closes them {@code kv.closed_timestamp.target_duration} behind its own clock (Taft and others,
+ * SIGMOD 2020, section 3.4). This history is lost in a crash, like the copy.
  */
 final class Past {
     /**

@@ -14,15 +14,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A server asks a majority for their copies and answers its client with the newest.
  *
- * <p>This looks like R + W > N, but it is weaker. An entry is committed when a majority has it in its logs. Followers
- * apply it only after the next message from the leader, so for a short time a majority of copies may lack an
- * acknowledged write. Quorum reads work without a leader and are rarely stale for longer than a heartbeat, but they
- * are not linearizable.
+ * <p>This looks like R + W > N, but it is weaker. An entry is committed when a majority has it in
+ * its logs. Followers apply it only after the next message from the leader, so for a short time a
+ * majority of copies may lack an acknowledged write. Quorum reads work without a leader and are
+ * rarely stale for longer than a heartbeat, but they are not linearizable.
  */
 final class QuorumReads {
     private final Server server;
     private final Reads reads;
-    /** Reads are kept by client. A client has one operation at a time, so its next read replaces the last one. */
+    /**
+     * Reads are kept by client. A client has one operation at a time, so its next read replaces the
+     * last one.
+     */
     private final Map<NodeId, Asking> asking = new LinkedHashMap<>();
 
     /** A read that waits for copies. */

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A server's log in memory, with the comparisons that Raft needs. Its entries follow its <em>base</em>: the last entry that the latest
- * snapshot covers (section 7), or an imaginary entry of index 0 and term 0 before the first snapshot.
+ * A server's log in memory, with the comparisons that Raft needs. Its entries follow its
+ * <em>base</em>: the last entry that the latest snapshot covers (section 7), or an imaginary entry
+ * of index 0 and term 0 before the first snapshot.
  */
 final class RaftLog {
     private final List<LogEntry> entries = new ArrayList<>();
@@ -97,8 +98,9 @@ final class RaftLog {
     }
 
     /**
-     * The index from which the leader should send again after a mismatch at {@code previous} (section 5.3, at the
-     * end). It goes back by one term at a time instead of one entry. The logs contain terms:
+     * The index from which the leader should send again after a mismatch at {@code previous}
+     * (section 5.3, at the end). It goes back by one term at a time instead of one entry. The logs
+     * contain terms:
      *
      * <pre>
      *   index      1 2 3 4 5 6 7
@@ -111,7 +113,9 @@ final class RaftLog {
         return has(previous) ? firstOfTermAt(previous) : lastIndex() + 1;
     }
 
-    /** The first index of the run of entries that have the same term as the one at {@code index}. */
+    /**
+     * The first index of the run of entries that have the same term as the one at {@code index}.
+     */
     private long firstOfTermAt(long index) {
         long first = index;
         while (first > base.position() + 1 && termAt(first - 1) == termAt(index)) {
@@ -121,8 +125,8 @@ final class RaftLog {
     }
 
     /**
-     * Whether a log that ends with {@code other} is at least as up-to-date as this one: the later last
-     * term wins, then the longer log (section 5.4.1).
+     * Whether a log that ends with {@code other} is at least as up-to-date as this one: the later
+     * last term wins, then the longer log (section 5.4.1).
      */
     boolean isNoNewerThan(Version other) {
         return other.epoch() != lastTerm()

@@ -70,7 +70,8 @@ sealed interface RaftMessage extends Message {
     }
 
     /**
-     * Before it begins a term, a server asks whether the others would vote for it (dissertation, section 9.6).
+     * Before it begins a term, a server asks whether the others would vote for it (dissertation,
+     * section 9.6).
      *
      * @param term the term that it would begin
      */
@@ -91,7 +92,10 @@ sealed interface RaftMessage extends Message {
         }
     }
 
-    /** The answer to PreVote. If granted, it has the term of the question, otherwise that of the voter. */
+    /**
+     * The answer to PreVote. If granted, it has the term of the question, otherwise that of the
+     * voter.
+     */
     record PreVoteReply(long term, boolean granted) implements RaftMessage {
         @Override
         public String gist() {
@@ -119,7 +123,8 @@ sealed interface RaftMessage extends Message {
      *
      * @param previous the entry before the first of {@code entries}
      * @param leaderCommit the leader's commit index
-     * @param round the leader's count of broadcasts; the answer repeats it (dissertation, section 6.4)
+     * @param round the leader's count of broadcasts; the answer repeats it (dissertation, section
+     *     6.4)
      * @param closedNanos a moment by the leader's wall clock: whatever was committed before it lies
      *     within {@code leaderCommit}; {@link #NOTHING_CLOSED} when the leader does not say
      */
@@ -191,7 +196,9 @@ sealed interface RaftMessage extends Message {
         }
     }
 
-    /** A leader sends a snapshot in place of entries that it has discarded (section 7, Figure 13). */
+    /**
+     * A leader sends a snapshot in place of entries that it has discarded (section 7, Figure 13).
+     */
     record InstallSnapshot(long term, Snapshot snapshot, long round) implements RaftMessage {
         @Override
         public @Nullable Message forged(RandomStream random) {
@@ -214,9 +221,10 @@ sealed interface RaftMessage extends Message {
      * The answer to AppendEntries and InstallSnapshot.
      *
      * @param success whether the follower had the previous entry
-     * @param index on success, the last index up to which the logs are known to match; otherwise the index from which
-     * the leader should send again (section 5.3, at the end)
-     * @param round the round of the message that it answers if that was of the same term, otherwise {@link #NO_ROUND}
+     * @param index on success, the last index up to which the logs are known to match; otherwise
+     * the index from which the leader should send again (section 5.3, at the end)
+     * @param round the round of the message that it answers if that was of the same term, otherwise
+     *     {@link #NO_ROUND}
      */
     record AppendReply(long term, boolean success, long index, long round) implements RaftMessage {
         /** Rounds count from 1. */
@@ -245,8 +253,8 @@ sealed interface RaftMessage extends Message {
     }
 
     /**
-     * A heartbeat that has no entries and does not wait for disks ({@code separate-heartbeats}). It never changes the
-     * receiver's term, since a term has to be saved.
+     * A heartbeat that has no entries and does not wait for disks ({@code separate-heartbeats}). It
+     * never changes the receiver's term, since a term has to be saved.
      */
     record Heartbeat(long term, long round) implements RaftMessage {
         /** A forgery that claims another term. */

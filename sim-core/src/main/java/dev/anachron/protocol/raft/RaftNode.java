@@ -41,8 +41,8 @@ import dev.anachron.spi.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Raft server: passes each message and timer to the part of the protocol that handles it. In all parts, section
- * numbers are those of the extended paper unless the dissertation is named.
+ * A Raft server: passes each message and timer to the part of the protocol that handles it. In all
+ * parts, section numbers are those of the extended paper unless the dissertation is named.
  */
 final class RaftNode implements Node {
     private static final Phrase OLD_LEASE = new Phrase("old-lease");

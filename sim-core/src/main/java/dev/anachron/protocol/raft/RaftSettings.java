@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  * @param maxStalenessNanos the greatest age of the answer to a bounded read
  * @param closedLagNanos how far in the past a follower answers bounded reads
  * @param sessionWaitNanos the time for which a server that is behind keeps a read
- * @param readAfterContact whether a server answers reads from its own copy only once a leader has brought it up to date
+ * @param readAfterContact whether a server answers reads from its own copy only once a leader has
+ *     brought it up to date
  * @param readUncommitted whether weak reads at the leader see all writes that it has acknowledged
  * @param executeAtOnce whether weak reads and changes work on the state after the whole log
  * @param failoverWait how long the lease of a failed leader delays its successor
@@ -192,9 +193,9 @@ record RaftSettings(
     }
 
     /**
-     * How long a lease lasts on the leader's clock, from the sending of the heartbeats: the shortest
-     * election timeout, less what the leader's clock may be slow and the voters' fast (dissertation,
-     * section 6.4.1). A scenario may say otherwise.
+     * How long a lease lasts on the leader's clock, from the sending of the heartbeats: the
+     * shortest election timeout, less what the leader's clock may be slow and the voters' fast
+     * (dissertation, section 6.4.1). A scenario may say otherwise.
      */
     long leaseNanos() {
         return fixedLeaseNanos > 0

@@ -7,7 +7,9 @@ import dev.anachron.spi.Timer;
 
 /** The timers of a Raft server. */
 sealed interface RaftTimer extends Timer {
-    /** No leader was heard for an election timeout. A server has one such timer, and restarts it. */
+    /**
+     * No leader was heard for an election timeout. A server has one such timer, and restarts it.
+     */
     record ElectionTimeout() implements RaftTimer {
         static final ElectionTimeout ONLY = new ElectionTimeout();
 
@@ -25,7 +27,10 @@ sealed interface RaftTimer extends Timer {
         }
     }
 
-    /** The other server was not elected, and the leader takes commands again (dissertation, section 3.10). */
+    /**
+     * The other server was not elected, and the leader takes commands again (dissertation, section
+     * 3.10).
+     */
     record GiveUpTransfer(long term) implements RaftTimer {
         @Override
         public void describe(Description to) {

@@ -25,8 +25,8 @@ sealed interface ReadBasis extends Described {
     }
 
     /**
-     * All entries that were committed before a moment are applied. The leader's wall clock gives that moment, its own
-     * the age.
+     * All entries that were committed before a moment are applied. The leader's wall clock gives
+     * that moment, its own the age.
      */
     record Closed(long closedNanos, long ageNanos) implements ReadBasis {
         @Override
@@ -65,7 +65,10 @@ sealed interface ReadBasis extends Described {
         }
     }
 
-    /** All acknowledged writes went through this server, which keeps the lease although another one leads. */
+    /**
+     * All acknowledged writes went through this server, which keeps the lease although another one
+     * leads.
+     */
     record Leaseholder() implements ReadBasis {
         @Override
         public void describe(Description to) {
@@ -101,7 +104,9 @@ sealed interface ReadBasis extends Described {
         }
     }
 
-    /** A lease that was checked when the batch of reads was opened, and not when it was answered. */
+    /**
+     * A lease that was checked when the batch of reads was opened, and not when it was answered.
+     */
     record LeaseOnArrival(long agoNanos) implements ReadBasis {
         @Override
         public void describe(Description to) {

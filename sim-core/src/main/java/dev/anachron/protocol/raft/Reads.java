@@ -11,8 +11,9 @@ import dev.anachron.spi.Response;
 import dev.anachron.spi.Store;
 
 /**
- * Answers reads without appending to the log (Raft paper, section 8; dissertation, section 6.4). For a strong read, the leader makes sure
- * that it still leads: by a round of heartbeats (read index), or by its lease.
+ * Answers reads without appending to the log (Raft paper, section 8; dissertation, section 6.4).
+ * For a strong read, the leader makes sure that it still leads: by a round of heartbeats (read
+ * index), or by its lease.
  */
 final class Reads {
     private final Server server;
@@ -41,7 +42,10 @@ final class Reads {
         }
     }
 
-    /** Answers with the state after the whole log. The trace gives {@code usual} as the reason, unless the value is uncommitted. */
+    /**
+     * Answers with the state after the whole log. The trace gives {@code usual} as the reason,
+     * unless the value is uncommitted.
+     */
     void answerFromLog(Request request, ReadBasis usual, Outbox out) {
         Replica copy = server.uncommitted.all(server);
         Store.Cell cell = copy.read(request.command().key());
@@ -49,7 +53,10 @@ final class Reads {
         answer(request, cell, copy.applied(), committed ? usual : new ReadBasis.Uncommitted(), out);
     }
 
-    /** Refuses a read until a leader has brought this server up to date after its start, as Consul does (canServeReadRequest). */
+    /**
+     * Refuses a read until a leader has brought this server up to date after its start, as Consul
+     * does (canServeReadRequest).
+     */
     void refuseUntilContact(Request request, Outbox out) {
         out.refuses(
                 request.client(),

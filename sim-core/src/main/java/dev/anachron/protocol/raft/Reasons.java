@@ -12,7 +12,10 @@ import dev.anachron.spi.Request;
 
 import java.util.List;
 
-/** Records in the trace why a server refuses or waits, one method per reason. The explanation of a run quotes these phrases; they change nothing. */
+/**
+ * Records in the trace why a server refuses or waits, one method per reason. The explanation of a
+ * run quotes these phrases; they change nothing.
+ */
 final class Reasons {
     private static final String LATER_TERM = "it was already in a later term";
 
@@ -199,7 +202,9 @@ final class Reasons {
                 to -> to.word("the lease of the previous leader had not expired yet"));
     }
 
-    /** Records why this server sent a client elsewhere, which the redirection itself does not say. */
+    /**
+     * Records why this server sent a client elsewhere, which the redirection itself does not say.
+     */
     void redirects(Request request, Outbox out) {
         NodeId holder = server.leaseholder();
         if (holder != null && !holder.equals(request.router())) {

@@ -6,7 +6,10 @@ import dev.anachron.spi.Administer.AddServer;
 
 import java.util.List;
 
-/** Checks that a change of members does not endanger the majority (etcd's strict-reconfig-check). A member counts if it answers heartbeats now. */
+/**
+ * Checks that a change of members does not endanger the majority (etcd's strict-reconfig-check). A
+ * member counts if it answers heartbeats now.
+ */
 final class ReconfigCheck {
     private final Administer change;
     private final long round;

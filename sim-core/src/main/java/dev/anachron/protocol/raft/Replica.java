@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state machine of one server: the store and the clients' sessions, by which a retried command takes
- * effect once (section 8).
+ * The replicated state machine of one server: the store and the clients' sessions, by which a
+ * retried command takes effect once (section 8).
  */
 final class Replica implements Described {
     /** The last command of a client and its result. Sessions never expire here. */

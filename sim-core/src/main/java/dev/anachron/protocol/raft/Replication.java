@@ -6,8 +6,9 @@ import dev.anachron.protocol.raft.RaftMessage.AppendReply;
 import dev.anachron.spi.Outbox;
 
 /**
- * Log replication: a follower checks and stores the leader's entries, and the leader commits those that a majority has. See the Raft paper,
- * Figure 2, AppendEntries RPC and the last two rules for leaders (sections 5.3 and 5.4.2).
+ * Log replication: a follower checks and stores the leader's entries, and the leader commits those
+ * that a majority has. See the Raft paper, Figure 2, AppendEntries RPC and the last two rules for
+ * leaders (sections 5.3 and 5.4.2).
  */
 final class Replication {
     private final Server server;

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Candidate to Candidate: its election timeout passed without a result.
  *   <li>Candidate to Leader: a majority voted for it.
  *   <li>Candidate to Follower: a leader of its term, or a higher term, was heard of.
- *   <li>Leader to Follower: a higher term was heard of; with check-quorum, no majority was heard for
- *       an election timeout (dissertation, section 6.2).
+ *   <li>Leader to Follower: a higher term was heard of; with check-quorum, no majority was heard
+ *       for an election timeout (dissertation, section 6.2).
  * </ul>
  */
 sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, Leader {

@@ -42,7 +42,10 @@ final class Rounds {
         return oldest - 1;
     }
 
-    /** A majority has acknowledged this round and all earlier ones. Returns the time at which it began. */
+    /**
+     * A majority has acknowledged this round and all earlier ones. Returns the time at which it
+     * began.
+     */
     long acknowledge(long round) {
         oldest = round + 1;
         closedNanos = Math.max(closedNanos, stampNanos[slot(round)]);
@@ -50,8 +53,8 @@ final class Rounds {
     }
 
     /**
-     * The time of the latest round that a majority has acknowledged. At that moment there was no later leader, so
-     * this one knows all entries that were committed before.
+     * The time of the latest round that a majority has acknowledged. At that moment there was no
+     * later leader, so this one knows all entries that were committed before.
      */
     long closedNanos() {
         return closedNanos;

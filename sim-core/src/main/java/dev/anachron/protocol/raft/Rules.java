@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of Raft that a scenario can break: one method each, with its known mistake. {@link Bug} describes the
- * mistakes.
+ * The rules of Raft that a scenario can break: one method each, with its known mistake. {@link Bug}
+ * describes the mistakes.
  */
 record Rules(Set<Bug> bugs) {
     boolean has(Bug bug) {
@@ -68,7 +68,10 @@ record Rules(Set<Bug> bugs) {
         return askedTerm >= currentTerm || !has(Bug.IGNORE_OLD_PRE_VOTES);
     }
 
-    /** The answer to a granted pre-vote has the term that the candidate would begin, not the voter's. */
+    /**
+     * The answer to a granted pre-vote has the term that the candidate would begin, not the
+     * voter's.
+     */
     long termOfGrant(long askedTerm, long currentTerm) {
         return has(Bug.IGNORE_OLD_PRE_VOTES) ? currentTerm + 1 : askedTerm;
     }
@@ -99,7 +102,8 @@ record Rules(Set<Bug> bugs) {
     }
 
     /**
-     * The refusal of a stale message acknowledges no round. A leader counts its rounds from 1, and may lead again:
+     * The refusal of a stale message acknowledges no round. A leader counts its rounds from 1, and
+     * may lead again:
      *
      * <pre>
      *   term 2   n1 leads and sends round 9 to n2, but the message is delayed
@@ -108,16 +112,16 @@ record Rules(Set<Bug> bugs) {
      *            the message of term 2 arrives, and n2 refuses it: "term 4, round 9"
      * </pre>
      *
-     * <p>n1 would take its next round for acknowledged before it has sent it, and would answer reads although another
-     * leader may have been elected.
+     * <p>n1 would take its next round for acknowledged before it has sent it, and would answer
+     * reads although another leader may have been elected.
      */
     long refusedRound(AppendEntries stale) {
         return has(Bug.ACKNOWLEDGE_STALE_ROUND) ? stale.round() : AppendReply.NO_ROUND;
     }
 
     /**
-     * Step 2: the log has the entry that precedes the new ones. An entry that a snapshot covers was committed, so it
-     * is the same in all logs (section 7).
+     * Step 2: the log has the entry that precedes the new ones. An entry that a snapshot covers was
+     * committed, so it is the same in all logs (section 7).
      */
     boolean matches(RaftLog log, Version previous) {
         boolean covered =
@@ -144,14 +148,20 @@ record Rules(Set<Bug> bugs) {
                 : log.lastIndex();
     }
 
-    /** Step 4: after the check of step 2 a new entry follows the log's last one. Without it there may be a gap. */
+    /**
+     * Step 4: after the check of step 2 a new entry follows the log's last one. Without it there
+     * may be a gap.
+     */
     LogEntry placed(LogEntry entry, RaftLog log) {
         return has(Bug.SKIP_CONSISTENCY_CHECK)
                 ? new LogEntry(new Version(entry.term(), log.lastIndex() + 1), entry.content())
                 : entry;
     }
 
-    /** Step 5: the log is known to be the leader's up to the last new entry. What follows may be of an old leader. */
+    /**
+     * Step 5: the log is known to be the leader's up to the last new entry. What follows may be of
+     * an old leader.
+     */
     long lastVerified(RaftLog log, AppendEntries append) {
         return has(Bug.COMMIT_UNVERIFIED) ? log.lastIndex() : append.lastNewIndex();
     }
@@ -162,8 +172,8 @@ record Rules(Set<Bug> bugs) {
     }
 
     /**
-     * Section 5.4.2: a leader counts servers only for entries of its own term; earlier entries are committed with
-     * them. Figure 8 shows why. The logs contain terms:
+     * Section 5.4.2: a leader counts servers only for entries of its own term; earlier entries are
+     * committed with them. Figure 8 shows why. The logs contain terms:
      *
      * <pre>
      *   (c) n1 leads term 4      (d) n5 leads term 5
@@ -174,9 +184,9 @@ record Rules(Set<Bug> bugs) {
      *       n5   1 3                 n5   1 3
      * </pre>
      *
-     * <p>In (c) the 2 is on three of five servers, but it is not committed: when n1 crashes, n2, n3 and n4 vote for
-     * n5, whose last term is later than theirs, and n5 overwrites the 2. If the 4 were on three servers as well, n5
-     * could not win, and both entries would be committed.
+     * <p>In (c) the 2 is on three of five servers, but it is not committed: when n1 crashes, n2, n3
+     * and n4 vote for n5, whose last term is later than theirs, and n5 overwrites the 2. If the 4
+     * were on three servers as well, n5 could not win, and both entries would be committed.
      */
     boolean mayCommit(long termOfEntry, long currentTerm) {
         return termOfEntry == currentTerm || has(Bug.COMMIT_OLD_TERM);
@@ -184,7 +194,10 @@ record Rules(Set<Bug> bugs) {
 
     // Reads: section 8; dissertation, section 6.4
 
-    /** Before an entry of its own term is committed, a leader does not know what its predecessors committed. */
+    /**
+     * Before an entry of its own term is committed, a leader does not know what its predecessors
+     * committed.
+     */
     boolean knowsWhatIsCommitted(boolean ownTermCommitted) {
         return ownTermCommitted || has(Bug.READ_BEFORE_OWN_COMMIT);
     }
@@ -194,17 +207,25 @@ record Rules(Set<Bug> bugs) {
         return has(Bug.ACKNOWLEDGE_ANY_ROUND) ? latestRound : reply.round();
     }
 
-    /** A lease starts when the heartbeats are sent: from then on the followers wait (dissertation, section 6.4.1). */
+    /**
+     * A lease starts when the heartbeats are sent: from then on the followers wait (dissertation,
+     * section 6.4.1).
+     */
     long leaseStart(long sentAtNanos, long answeredAtNanos) {
         return has(Bug.LEASE_FROM_ANSWER) ? answeredAtNanos : sentAtNanos;
     }
 
-    /** After a leader has asked another server to stand, voters ignore its lease (dissertation, section 6.4.1). */
+    /**
+     * After a leader has asked another server to stand, voters ignore its lease (dissertation,
+     * section 6.4.1).
+     */
     boolean mayUseLease(boolean hasAskedAnotherToStand) {
         return !hasAskedAnotherToStand || has(Bug.TRANSFER_KEEPS_LEASE);
     }
 
-    /** The age of a copy follows from a closed timestamp, not from the number of missing entries. */
+    /**
+     * The age of a copy follows from a closed timestamp, not from the number of missing entries.
+     */
     boolean knowsAgeOfCopy() {
         return !has(Bug.LAG_ESTIMATE);
     }
@@ -252,24 +273,33 @@ record Rules(Set<Bug> bugs) {
     // Members and leadership: dissertation, chapters 4 and 6
 
     /**
-     * An unfinished change of an earlier leader can still be committed until an entry of this term is (Ongaro on
-     * raft-dev, July 2015).
+     * An unfinished change of an earlier leader can still be committed until an entry of this term
+     * is (Ongaro on raft-dev, July 2015).
      */
     boolean mayChangeMembers(boolean ownTermCommitted) {
         return ownTermCommitted || has(Bug.CHANGE_BEFORE_OWN_COMMIT);
     }
 
-    /** A server without the log cannot help to commit anything, but counts as a member (section 4.2.1). */
+    /**
+     * A server without the log cannot help to commit anything, but counts as a member (section
+     * 4.2.1).
+     */
     boolean mayAdd(boolean caughtUp) {
         return caughtUp || has(Bug.ADD_BEFORE_CAUGHT_UP);
     }
 
-    /** Section 6, Figure 10: without the joint configuration, old and new members may each elect a leader. */
+    /**
+     * Section 6, Figure 10: without the joint configuration, old and new members may each elect a
+     * leader.
+     */
     Configuration changed(List<NodeId> members, List<NodeId> old) {
         return new Configuration(members, has(Bug.SKIP_JOINT_CONSENSUS) ? List.of() : old);
     }
 
-    /** One timer measures the whole election timeout. Ticks of a busy loop would come late (section 6.2). */
+    /**
+     * One timer measures the whole election timeout. Ticks of a busy loop would come late (section
+     * 6.2).
+     */
     long checkQuorumEveryNanos(RaftSettings settings) {
         return has(Bug.CHECK_QUORUM_BY_TICKS)
                 ? settings.heartbeatNanos()

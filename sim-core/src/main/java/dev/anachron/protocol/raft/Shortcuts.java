@@ -8,8 +8,8 @@ import dev.anachron.spi.internal.RuleLog;
 import java.util.List;
 
 /**
- * Records in the trace when a bug lets a leader skip a rule of Raft: in an election, a change of members or a read. The explanation of a
- * run quotes these notes; they change nothing.
+ * Records in the trace when a bug lets a leader skip a rule of Raft: in an election, a change of
+ * members or a read. The explanation of a run quotes these notes; they change nothing.
  */
 final class Shortcuts {
     private Shortcuts() {}

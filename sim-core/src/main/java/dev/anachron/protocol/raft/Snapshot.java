@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state after an entry of the log (section 7). It includes the sessions: without them a retry would be executed
- * again (section 8).
+ * The state after an entry of the log (section 7). It includes the sessions: without them a retry
+ * would be executed again (section 8).
  *
  * @param last the last entry that it covers
  * @param members the configuration after that entry

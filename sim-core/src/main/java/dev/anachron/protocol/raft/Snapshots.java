@@ -7,8 +7,8 @@ import dev.anachron.protocol.raft.RaftMessage.InstallSnapshot;
 import dev.anachron.spi.Outbox;
 
 /**
- * Log compaction (Raft paper, section 7): takes a server's own snapshots, and installs those of its leader. A snapshot travels in one piece
- * here, not in chunks.
+ * Log compaction (Raft paper, section 7): takes a server's own snapshots, and installs those of its
+ * leader. A snapshot travels in one piece here, not in chunks.
  */
 final class Snapshots {
     private final Server server;

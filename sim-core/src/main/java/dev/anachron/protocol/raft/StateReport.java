@@ -16,7 +16,10 @@ import dev.anachron.spi.NodeState.Meaning.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Shows a server's state to reports and to the checks after each step, in the words of the Raft paper's Figure 2. */
+/**
+ * Shows a server's state to reports and to the checks after each step, in the words of the Raft
+ * paper's Figure 2.
+ */
 final class StateReport implements ConsensusState {
     private final Server server;
 
@@ -102,7 +105,10 @@ final class StateReport implements ConsensusState {
         }
     }
 
-    /** The leader's lease, or the promise of the others on which it relies (dissertation, section 6.4.1). */
+    /**
+     * The leader's lease, or the promise of the others on which it relies (dissertation, section
+     * 6.4.1).
+     */
     private List<Lease> leases(Role role) {
         List<Lease> leases = new ArrayList<>();
         boolean byWallClock = server.settings.leaseByWallClock();

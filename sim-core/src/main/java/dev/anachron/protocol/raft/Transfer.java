@@ -9,7 +9,10 @@ import dev.anachron.spi.Outbox;
 
 import org.jspecify.annotations.Nullable;
 
-/** Hands leadership over to another server, on request or because that is the preferred member (Raft dissertation, section 3.10). */
+/**
+ * Hands leadership over to another server, on request or because that is the preferred member (Raft
+ * dissertation, section 3.10).
+ */
 final class Transfer {
     private final Server server;
     private final Broadcasts broadcasts;
@@ -47,8 +50,8 @@ final class Transfer {
     }
 
     /**
-     * A leader hands over to the preferred member, if that answers and keeps up with the log. It does not know
-     * whether the other one can lead.
+     * A leader hands over to the preferred member, if that answers and keeps up with the log. It
+     * does not know whether the other one can lead.
      */
     void prefer(Outbox out) {
         NodeId preferred = server.preferred();
@@ -68,8 +71,8 @@ final class Transfer {
     }
 
     /**
-     * A distant or busy member is always a round trip behind. It keeps up if it reaches within an election timeout what the
-     * leader had before (as in the dissertation, section 4.2.1).
+     * A distant or busy member is always a round trip behind. It keeps up if it reaches within an
+     * election timeout what the leader had before (as in the dissertation, section 4.2.1).
      */
     private boolean keepsUp(Leader leader, Leader.Progress progress) {
         if (target == null || target.term != leader.term || server.nowNanos() > target.untilNanos) {
@@ -85,7 +88,10 @@ final class Transfer {
                         && progress.matchIndex() >= target.commitIndex);
     }
 
-    /** Steps 2 and 3: when the other server has all entries, it is asked to stand for election at once. */
+    /**
+     * Steps 2 and 3: when the other server has all entries, it is asked to stand for election at
+     * once.
+     */
     void proceed(Outbox out) {
         if (!(server.role() instanceof Leader leader) || leader.transferee == null) {
             return;

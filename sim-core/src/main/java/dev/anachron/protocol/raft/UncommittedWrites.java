@@ -4,7 +4,10 @@ import dev.anachron.base.Version;
 
 import org.jspecify.annotations.Nullable;
 
-/** Computes a server's state including uncommitted entries, for weak reads and changes. A failover can lose these entries. */
+/**
+ * Computes a server's state including uncommitted entries, for weak reads and changes. A failover
+ * can lose these entries.
+ */
 final class UncommittedWrites {
     /** A second state machine that runs ahead of the first; null until it is needed. */
     private @Nullable Replica ahead;

@@ -1,7 +1,7 @@
 /**
- * Raft, after "In Search of an Understandable Consensus Algorithm (Extended Version)" by Diego Ongaro
- * and John Ousterhout (2014), and Ongaro's dissertation "Consensus: Bridging Theory and Practice"
- * (2014).
+ * Raft, after "In Search of an Understandable Consensus Algorithm (Extended Version)" by Diego
+ * Ongaro and John Ousterhout (2014), and Ongaro's dissertation "Consensus: Bridging Theory and
+ * Practice" (2014).
  *
  * <p>Read in this order:
  *
@@ -13,12 +13,13 @@
  * <li>{@code Commands} and {@code Reads}: how clients get their answers.
  * </ol>
  *
- * <p>Keep {@code Rules} open beside them. A call of {@code rules} applies one rule of the paper, which a scenario can
- * break with a {@code Bug}; in correct Raft, every {@code has(bug)} is false. Skip the calls of {@code Reasons} and
- * {@code Shortcuts}, which only serve stories.
+ * <p>Keep {@code Rules} open beside them. A call of {@code rules} applies one rule of the paper,
+ * which a scenario can break with a {@code Bug}; in correct Raft, every {@code has(bug)} is false.
+ * Skip the calls of {@code Reasons} and {@code Shortcuts}, which only serve stories.
  *
- * <p>{@code transient} marks a field that the command {@code explore} leaves out when it compares states. It does not
- * mean the paper's "volatile": a crash loses every field, and {@code RaftDurable} lists what is on the disk.
+ * <p>{@code transient} marks a field that the command {@code explore} leaves out when it compares
+ * states. It does not mean the paper's "volatile": a crash loses every field, and
+ * {@code RaftDurable} lists what is on the disk.
  *
  * <table>
  * <caption>From the sections of the paper to the classes</caption>
@@ -26,8 +27,9 @@
  *     dev.anachron.protocol.raft.RaftLog}, {@link dev.anachron.protocol.raft.Role}</td></tr>
  * <tr><td>Figure 2, RequestVote RPC; sections 5.2 and 5.4.1</td><td>{@link
  *     dev.anachron.protocol.raft.Elections}</td></tr>
- * <tr><td>Figure 2, AppendEntries RPC; section 5.3</td><td>{@link
- *     dev.anachron.protocol.raft.Replication}, {@link dev.anachron.protocol.raft.Broadcasts}</td></tr>
+ * <tr><td>Figure 2, AppendEntries RPC; section 5.3</td>
+ *     <td>{@link dev.anachron.protocol.raft.Replication},
+ *     {@link dev.anachron.protocol.raft.Broadcasts}</td></tr>
  * <tr><td>The rules that a scenario can break, with their known mistakes</td><td>{@link
  *     dev.anachron.protocol.raft.Rules}, {@link dev.anachron.protocol.raft.Bug}</td></tr>
  * <tr><td>Figure 2, Rules for Servers; section 5.4.2</td><td>{@code Server.observeTerm}, {@code

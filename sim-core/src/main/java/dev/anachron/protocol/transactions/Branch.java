@@ -12,7 +12,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction's state at one participant (a node that keeps some of its objects), until it ends: its snapshot, reads and pending writes. */
+/**
+ * A transaction's state at one participant (a node that keeps some of its objects), until it ends:
+ * its snapshot, reads and pending writes.
+ */
 final class Branch {
     /** In place of a snapshot that is not taken yet: no commit is later. */
     static final long NO_SNAPSHOT = Long.MAX_VALUE;
@@ -34,13 +37,17 @@ final class Branch {
     Statement statement;
     /** Whether the participant has voted for the commit, and so can no longer abort by itself. */
     boolean prepared;
-    /** Why the transaction's next statement or its commit will abort it; null if nothing is known against it. */
+    /**
+     * Why the transaction's next statement or its commit will abort it; null if nothing is known
+     * against it.
+     */
     @Nullable
     Reason doomed;
 
     /**
-     * Identifies a branch. After a branch was dropped, a late copy of its first statement can begin a second one for the same transaction.
-     * The second has neither the locks nor the other statements of the first.
+     * Identifies a branch. After a branch was dropped, a late copy of its first statement can begin
+     * a second one for the same transaction. The second has neither the locks nor the other
+     * statements of the first.
      *
      * @param begunNanos by its participant's clock, which also runs across restarts
      * @param number counts the branches since the participant's start
@@ -58,7 +65,10 @@ final class Branch {
 
         final SortedSet<String> written = new TreeSet<>();
 
-        /** Whether the transaction has read something that another one wrote, or looked where that appeared. */
+        /**
+         * Whether the transaction has read something that another one wrote, or looked where that
+         * appeared.
+         */
         boolean readWhatWrote(Footprint other) {
             return other.written.stream()
                     .anyMatch(key ->

@@ -11,10 +11,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the transactions that a participant must abort to make snapshot isolation serializable (Cahill, Röhm and Fekete, 2008; PostgreSQL's
- * README-SSI, "SSI Algorithm"). Each anomaly contains three transactions, T-in, T-pivot and T-out. Each of them missed a write of the next
- * one, and T-out commits first. T-in and T-out may be the same. A transaction whose commit would complete such a structure is aborted,
- * although some of these would do no harm.
+ * Finds the transactions that a participant must abort to make snapshot isolation serializable
+ * (Cahill, Röhm and Fekete, 2008; PostgreSQL's README-SSI, "SSI Algorithm"). Each anomaly contains
+ * three transactions, T-in, T-pivot and T-out. Each of them missed a write of the next one, and
+ * T-out commits first. T-in and T-out may be the same. A transaction whose commit would complete
+ * such a structure is aborted, although some of these would do no harm.
  */
 final class Conflicts {
     private static final long NEVER = Long.MAX_VALUE;
@@ -25,7 +26,8 @@ final class Conflicts {
     /**
      * A committed transaction that overlaps with one that still runs.
      *
-     * @param missed the earliest commit time of the transactions whose writes it missed; {@code NEVER} if it missed none
+     * @param missed the earliest commit time of the transactions whose writes it missed;
+     *     {@code NEVER} if it missed none
      */
     private record Past(
             TransactionKey ticket, Footprint footprint, long snapshot, long time, long missed) {
@@ -74,7 +76,10 @@ final class Conflicts {
         return isPivot || in ? new Reason.Dangerous(ShownText.of(firstMissed.get().ticket)) : null;
     }
 
-    /** The transactions that committed after this branch's snapshot and wrote something that it has read. */
+    /**
+     * The transactions that committed after this branch's snapshot and wrote something that it has
+     * read.
+     */
     private Stream<Past> missedBy(Branch branch) {
         return committed.stream()
                 .filter(past -> past.time > branch.snapshot)

@@ -40,9 +40,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes clients' transactions, sends their statements to the nodes that keep the objects, and decides how they end. With several
- * participants it runs two-phase commit. It remembers answers for retries, and repeats its decisions after a restart. A ticket names one
- * attempt at a transaction.
+ * Takes clients' transactions, sends their statements to the nodes that keep the objects, and
+ * decides how they end. With several participants it runs two-phase commit. It remembers answers
+ * for retries, and repeats its decisions after a restart. A ticket names one attempt at a
+ * transaction.
  */
 final class Coordinator {
     private final NodeId self;
@@ -61,7 +62,10 @@ final class Coordinator {
     final SortedMap<NodeId, Running> running = new TreeMap<>();
     /** The answer to each client's last transaction, for repetitions of the request. */
     private final SortedMap<NodeId, Response.Done> answers = new TreeMap<>();
-    /** The last request of each client that was refused as certainly without effect. No copy of it may begin. */
+    /**
+     * The last request of each client that was refused as certainly without effect. No copy of it
+     * may begin.
+     */
     private final SortedMap<NodeId, Request> refused = new TreeMap<>();
 
     /**
@@ -72,8 +76,8 @@ final class Coordinator {
     final SortedMap<TransactionKey, Decision> decided = new TreeMap<>();
 
     /**
-     * Transactions in their commit wait: decided, but with a commit time that is not yet past on all clocks. Neither clients nor
-     * participants may learn of them.
+     * Transactions in their commit wait: decided, but with a commit time that is not yet past on
+     * all clocks. Neither clients nor participants may learn of them.
      */
     private final SortedSet<TransactionKey> inCommitWait = new TreeSet<>();
     /** By client, the request that gets its answer at the end of a commit wait. */
@@ -134,7 +138,10 @@ final class Coordinator {
         }
     }
 
-    /** Whether a request is no newer than the given serial and attempt. Without deduplication, each attempt is a new transaction. */
+    /**
+     * Whether a request is no newer than the given serial and attempt. Without deduplication, each
+     * attempt is a new transaction.
+     */
     private boolean isRepeatOrOlder(Request request, long serial, long attempt) {
         return serial > request.serial()
                 || (serial == request.serial() && (deduplicates || attempt >= request.attempt()));
@@ -261,7 +268,10 @@ final class Coordinator {
         waitsForOthers(transaction, out);
     }
 
-    /** Notes the wait, unless this node's own participant, which answers at once, has ended the transaction. */
+    /**
+     * Notes the wait, unless this node's own participant, which answers at once, has ended the
+     * transaction.
+     */
     private void waitsForOthers(Running transaction, Outbox out) {
         if (find(transaction.ticket) != null) {
             reasons.waitsForOthers(transaction, out);

@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Decides when a waiting transaction looks for a deadlock on its node, and which transaction is aborted. One search per
- * wait is enough, since the wait that closes a cycle has its search still ahead.
+ * Decides when a waiting transaction looks for a deadlock on its node, and which transaction is
+ * aborted. One search per wait is enough, since the wait that closes a cycle has its search still
+ * ahead.
  */
 final class DeadlockDetector {
     private final long timeoutNanos;
@@ -29,8 +30,8 @@ final class DeadlockDetector {
     }
 
     /**
-     * Restarts the timer of each transaction whose blockers have changed. PostgreSQL waits for a transaction, not for a row. So a wait
-     * begins again when one ahead of it ends.
+     * Restarts the timer of each transaction whose blockers have changed. PostgreSQL waits for a
+     * transaction, not for a row. So a wait begins again when one ahead of it ends.
      */
     void updateTimers(Locks locks, Outbox out) {
         if (searchesAtOnce()) {
@@ -43,7 +44,9 @@ final class DeadlockDetector {
         timedWaits = waits;
     }
 
-    /** The transaction to abort if this one is in a deadlock. Among equals it is the waiter itself. */
+    /**
+     * The transaction to abort if this one is in a deadlock. Among equals it is the waiter itself.
+     */
     Optional<Branch> victim(
             TransactionKey waiter, Locks locks, Map<TransactionKey, Branch> branches) {
         Branch victim = null;
@@ -56,7 +59,10 @@ final class DeadlockDetector {
         return Optional.ofNullable(victim);
     }
 
-    /** InnoDB's TRX_WEIGHT counts writes and locks, and keeps the locks of one mode on a page as one. */
+    /**
+     * InnoDB's TRX_WEIGHT counts writes and locks, and keeps the locks of one mode on a page as
+     * one.
+     */
     private static long size(Branch branch, Locks locks) {
         return branch.writes.size()
                 + locks.held().stream()

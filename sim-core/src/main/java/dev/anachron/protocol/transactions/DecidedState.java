@@ -12,7 +12,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Computes a database's final state for the checkers: its objects as they will be when every participant that has voted knows the decision. */
+/**
+ * Computes a database's final state for the checkers: its objects as they will be when every
+ * participant that has voted knows the decision.
+ */
 final class DecidedState {
     private DecidedState() {}
 
@@ -42,7 +45,10 @@ final class DecidedState {
         return new Content(table.initially(), List.of(value), writers);
     }
 
-    /** Whether a transaction's coordinator has decided to commit, or the outcome with the highest ballot says so. */
+    /**
+     * Whether a transaction's coordinator has decided to commit, or the outcome with the highest
+     * ballot says so.
+     */
     private static boolean commits(TransactionKey ticket, List<TransactionsNode> nodes) {
         return nodes.stream().anyMatch(node -> node.coordinator.decided.containsKey(ticket))
                 || nodes.stream()

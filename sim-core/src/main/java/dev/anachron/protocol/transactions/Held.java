@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link Outbox} for one step of a shard's leader. It collects the records to replicate, and holds back messages, timers and facts until
- * a majority has the records of this step and of all earlier ones.
+ * An {@link Outbox} for one step of a shard's leader. It collects the records to replicate, and
+ * holds back messages, timers and facts until a majority has the records of this step and of all
+ * earlier ones.
  */
 final class Held implements Outbox, Journal {
     private final Sender sender;
@@ -30,7 +31,9 @@ final class Held implements Outbox, Journal {
     /** The log position that must be committed before the effects are released. */
     long position;
 
-    /** The client of the last transaction about which the step holds back a message, for the trace. */
+    /**
+     * The client of the last transaction about which the step holds back a message, for the trace.
+     */
     transient @Nullable NodeId client;
 
     /** Delivers messages to nodes, clients and shards. */
@@ -50,8 +53,8 @@ final class Held implements Outbox, Journal {
     }
 
     /**
-     * Whether the step needs a place in the log of its own: it has records, or says something on which
-     * others rely. Such a message could be wrong if there were a new leader already.
+     * Whether the step needs a place in the log of its own: it has records, or says something on
+     * which others rely. Such a message could be wrong if there were a new leader already.
      */
     boolean needsMajority() {
         return sendsBindingMessage || !records.isEmpty();

@@ -8,7 +8,10 @@ import dev.anachron.spi.LocalClock;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Guesses which node leads each shard, so that messages to a shard reach its leader. After a silence it tries the shard's next node. */
+/**
+ * Guesses which node leads each shard, so that messages to a shard reach its leader. After a
+ * silence it tries the shard's next node.
+ */
 final class Leaders {
     private final Shards shards;
     private final LocalClock clock;
@@ -54,7 +57,10 @@ final class Leaders {
         beliefs.put(shards.of(node).name(), new Belief(node, -1));
     }
 
-    /** If the party is the name of a shard, that shard's presumed leader; otherwise the party itself. */
+    /**
+     * If the party is the name of a shard, that shard's presumed leader; otherwise the party
+     * itself.
+     */
     NodeId speaker(NodeId party) {
         Belief belief = beliefs.get(party.name());
         return belief == null ? party : belief.leader;

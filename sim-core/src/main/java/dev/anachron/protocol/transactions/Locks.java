@@ -14,9 +14,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A participant's lock table: grants locks in the order of their requests, queues the transactions that must wait, and finds deadlocks. A
- * lock is on one object, or on all objects whose names have a common beginning, including those that do not exist yet (predicate locks:
- * Eswaran, Gray, Lorie and Traiger, 1976).
+ * A participant's lock table: grants locks in the order of their requests, queues the transactions
+ * that must wait, and finds deadlocks. A lock is on one object, or on all objects whose names have
+ * a common beginning, including those that do not exist yet (predicate locks: Eswaran, Gray, Lorie
+ * and Traiger, 1976).
  */
 final class Locks {
     private final List<Lock> held = new ArrayList<>();
@@ -123,7 +124,9 @@ final class Locks {
         return waiting.stream().takeWhile(lock -> !lock.equals(wanted));
     }
 
-    /** The shortest cycle of the waits-for graph through this transaction; empty if there is none. */
+    /**
+     * The shortest cycle of the waits-for graph through this transaction; empty if there is none.
+     */
     List<TransactionKey> deadlock(TransactionKey waiter) {
         if (!mayBlock(waiter)) {
             return List.of();
@@ -152,7 +155,10 @@ final class Locks {
         return List.of();
     }
 
-    /** Whether another transaction could be waiting for this one. None waits for the last in the queue if it holds no lock, which spares most searches. */
+    /**
+     * Whether another transaction could be waiting for this one. None waits for the last in the
+     * queue if it holds no lock, which spares most searches.
+     */
     private boolean mayBlock(TransactionKey waiter) {
         return waiting.isEmpty()
                 || !waiting.getLast().owner.equals(waiter)
@@ -165,7 +171,10 @@ final class Locks {
         }
     }
 
-    /** A short stand-in for a long list of locks. It keeps two owners per kind of lock: if any such lock blocks a request, one of those two does. */
+    /**
+     * A short stand-in for a long list of locks. It keeps two owners per kind of lock: if any such
+     * lock blocks a request, one of those two does.
+     */
     private static final class Sample {
         private final Map<Kind, List<Lock>> byKind = new LinkedHashMap<>();
         private final List<Lock> locks = new ArrayList<>();
@@ -183,7 +192,10 @@ final class Locks {
         }
     }
 
-    /** One search for a deadlock. Requests of one kind conflict with the same locks, so the search reads the queue once for all of them. */
+    /**
+     * One search for a deadlock. Requests of one kind conflict with the same locks, so the search
+     * reads the queue once for all of them.
+     */
     private final class Search {
         private final TransactionKey start;
         private final Map<TransactionKey, Integer> queuePlaces = new LinkedHashMap<>();
@@ -198,7 +210,10 @@ final class Locks {
             }
         }
 
-        /** The transactions that block this waiter, without some that this search has returned before. */
+        /**
+         * The transactions that block this waiter, without some that this search has returned
+         * before.
+         */
         SortedSet<TransactionKey> furtherBlockers(TransactionKey waiter) {
             SortedSet<TransactionKey> blockers = new TreeSet<>();
             Integer place = queuePlaces.get(waiter);

@@ -8,9 +8,10 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 
 /**
- * Gives timestamps to commits and snapshots, so that all commits have one order. One node does it for all, as Percolator's timestamp oracle
- * does (Peng and Dabek, 2010, section 2.3); or each coordinator reads its own clock, which knows how wrong it may be (Corbett and others,
- * "Spanner", 2012, section 3).
+ * Gives timestamps to commits and snapshots, so that all commits have one order. One node does it
+ * for all, as Percolator's timestamp oracle does (Peng and Dabek, 2010, section 2.3); or each
+ * coordinator reads its own clock, which knows how wrong it may be (Corbett and others, "Spanner",
+ * 2012, section 3).
  */
 final class Oracle {
     private final NodeId self;
@@ -61,7 +62,10 @@ final class Oracle {
         return Math.max(0, time - clock.interval().earliestNanos() + 1);
     }
 
-    /** The latest time at which any earlier read can have taken its snapshot, if no clock is less certain than this one. */
+    /**
+     * The latest time at which any earlier read can have taken its snapshot, if no clock is less
+     * certain than this one.
+     */
     long latestRead() {
         LocalClock.Interval interval = clock.interval();
         return usesClocks ? 2 * interval.latestNanos() - interval.earliestNanos() : 0;

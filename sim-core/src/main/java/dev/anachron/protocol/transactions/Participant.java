@@ -39,8 +39,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a node's objects, and executes the statements of transactions on them. It takes their locks, ends deadlocks, votes in two-phase
- * commit and applies the decision. A {@link Branch} is one transaction's state here, and a ticket names one attempt at a transaction.
+ * Keeps a node's objects, and executes the statements of transactions on them. It takes their
+ * locks, ends deadlocks, votes in two-phase commit and applies the decision. A {@link Branch} is
+ * one transaction's state here, and a ticket names one attempt at a transaction.
  */
 final class Participant {
     final Rules rules;
@@ -147,7 +148,10 @@ final class Participant {
         });
     }
 
-    /** Aborts a doomed transaction, or one that is not the first updater since its snapshot (PostgreSQL's manual, 13.2.2). */
+    /**
+     * Aborts a doomed transaction, or one that is not the first updater since its snapshot
+     * (PostgreSQL's manual, 13.2.2).
+     */
     private boolean abortsBefore(Branch branch, Statement statement, Outbox out) {
         Reason why = branch.doomed;
         if (why == null && statement.writes() && rules.writesLock()) {
@@ -378,7 +382,9 @@ final class Participant {
         wire.send(coordinator, new Prepared(ticket, writes, after), out);
     }
 
-    /** Takes the locks that a vote needs. Returns why the transaction cannot commit; null if it can. */
+    /**
+     * Takes the locks that a vote needs. Returns why the transaction cannot commit; null if it can.
+     */
     private @Nullable Reason lockForVote(Branch branch, boolean checksReads) {
         Reason why = against(branch.ticket);
         if (why == null && checksReads) {
@@ -554,7 +560,10 @@ final class Participant {
         }
     }
 
-    /** After a restart, a participant that has voted takes its locks again and asks for the decision. */
+    /**
+     * After a restart, a participant that has voted takes its locks again and asks for the
+     * decision.
+     */
     void start(long latestReadBefore, Outbox out) {
         latestRead = latestReadBefore;
         for (Branch branch : branches.values()) {

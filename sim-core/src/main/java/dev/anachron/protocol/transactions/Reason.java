@@ -37,7 +37,10 @@ sealed interface Reason extends Described {
         }
     }
 
-    /** A participant no longer has its part, since it restarted or gave up waiting for the coordinator. */
+    /**
+     * A participant no longer has its part, since it restarted or gave up waiting for the
+     * coordinator.
+     */
     record Forgotten() implements Reason {
         @Override
         public void describe(Description to) {

@@ -10,7 +10,10 @@ import dev.anachron.spi.internal.TransactionStep;
 
 import java.util.List;
 
-/** Records in the trace why a node aborts a transaction or keeps it waiting. The explanation of a run quotes these phrases; they change nothing. */
+/**
+ * Records in the trace why a node aborts a transaction or keeps it waiting. The explanation of a
+ * run quotes these phrases; they change nothing.
+ */
 final class Reasons {
     private final NodeId self;
     private final NodeId oracle;
@@ -90,14 +93,20 @@ final class Reasons {
 
     // Participants
 
-    /** Records why a participant stopped a transaction, unless the coordinator is this node, which records the reason itself. */
+    /**
+     * Records why a participant stopped a transaction, unless the coordinator is this node, which
+     * records the reason itself.
+     */
     void stops(NodeId coordinator, Reason why, Outbox out) {
         if (!coordinator.equals(self)) {
             out.refuses(coordinator, to -> to.value("it stopped the transaction, " + because(why)));
         }
     }
 
-    /** Words a participant's reason. A participant never waits before it votes, so {@code Late} can only mean that a lock was taken. */
+    /**
+     * Words a participant's reason. A participant never waits before it votes, so {@code Late} can
+     * only mean that a lock was taken.
+     */
     private static String because(Reason why) {
         return switch (why) {
             case Reason.Deadlock _ -> "which was in a deadlock with another one";

@@ -17,9 +17,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the outcome of each transaction, commit or abort, on a majority of the nodes. So the decision does not depend on the coordinator
- * alone: if it is gone, other nodes can find out the outcome, or decide it (Gray and Lamport, "Consensus on transaction commit", 2006,
- * section 4). Each outcome is one instance of Paxos, in which the coordinator has ballot 0.
+ * Stores the outcome of each transaction, commit or abort, on a majority of the nodes. So the
+ * decision does not depend on the coordinator alone: if it is gone, other nodes can find out the
+ * outcome, or decide it (Gray and Lamport, "Consensus on transaction commit", 2006, section 4).
+ * Each outcome is one instance of Paxos, in which the coordinator has ballot 0.
  */
 final class Register {
     private static final long NONE = -1;

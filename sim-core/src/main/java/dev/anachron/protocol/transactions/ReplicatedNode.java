@@ -27,10 +27,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a replicated shard, as in Spanner (Corbett and others, 2012, section 2.1). A shard behaves like one {@link
- * TransactionsNode} whose disk is never lost: the leader runs it and keeps its records in the shard's log, and a new
- * leader starts it again with them. So a vote or a decision outlives the node that made it. Locks and statements that
- * are only in the leader's memory are lost with it, and their transactions abort.
+ * A node of a replicated shard, as in Spanner (Corbett and others, 2012, section 2.1). A shard
+ * behaves like one {@link TransactionsNode} whose disk is never lost: the leader runs it and keeps
+ * its records in the shard's log, and a new leader starts it again with them. So a vote or a
+ * decision outlives the node that made it. Locks and statements that are only in the leader's
+ * memory are lost with it, and their transactions abort.
  */
 final class ReplicatedNode implements Node {
     private final NodeContext context;
@@ -43,7 +44,10 @@ final class ReplicatedNode implements Node {
     private final Leaders leaders;
     private final List<Durable> records = new ArrayList<>();
     private long committedPosition;
-    /** Records of earlier leaders that this one has committed. Those leaders may not have announced them. */
+    /**
+     * Records of earlier leaders that this one has committed. Those leaders may not have announced
+     * them.
+     */
     private final List<Durable> inherited = new ArrayList<>();
 
     /** The shard's database, if this node leads. */
@@ -180,8 +184,8 @@ final class ReplicatedNode implements Node {
     /**
      * Lets the database do something, and holds back the effects until they are certain.
      *
-     * @param decided whether the effects follow from a decision that is in the log already, so that any later leader
-     *     would repeat them. They need not wait for the records of this step
+     * @param decided whether the effects follow from a decision that is in the log already, so that
+     *     any later leader would repeat them. They need not wait for the records of this step
      */
     private void step(Consumer<TransactionsNode> handler, boolean decided, Outbox out) {
         TransactionsNode leading = database;

@@ -8,9 +8,10 @@ import dev.anachron.spi.Spelling;
 import java.util.List;
 
 /**
- * Answers what the chosen isolation level and bugs mean for a node: what it locks, when it takes snapshots, and what a commit checks.
- * Levels with locks are those of Berenson and others, "A critique of ANSI SQL isolation levels" (1995), table 2; levels with snapshots
- * follow its section 4.2, and PostgreSQL's README-SSI.
+ * Answers what the chosen isolation level and bugs mean for a node: what it locks, when it takes
+ * snapshots, and what a commit checks. Levels with locks are those of Berenson and others, "A
+ * critique of ANSI SQL isolation levels" (1995), table 2; levels with snapshots follow its section
+ * 4.2, and PostgreSQL's README-SSI.
  */
 final class Rules {
     /** The levels that a scenario can choose. */
@@ -73,7 +74,10 @@ final class Rules {
                 || (isolation == Isolation.SERIALIZABLE && !locking);
     }
 
-    /** MySQL's manual, 17.7.2.3: whether the snapshot is only for reads, and writes work on the newest version. */
+    /**
+     * MySQL's manual, 17.7.2.3: whether the snapshot is only for reads, and writes work on the
+     * newest version.
+     */
     boolean writesNewest() {
         return isolation == Isolation.SNAPSHOT_READS;
     }
@@ -95,7 +99,9 @@ final class Rules {
         return !has(Bug.OWN_SNAPSHOTS);
     }
 
-    /** Whether writes lock their objects until the transaction ends; if not, the commit compares. */
+    /**
+     * Whether writes lock their objects until the transaction ends; if not, the commit compares.
+     */
     boolean writesLock() {
         return !snapshots() || firstUpdaterWins || writesNewest();
     }
@@ -124,7 +130,10 @@ final class Rules {
         return isolation == Isolation.READ_UNCOMMITTED;
     }
 
-    /** Section 4.2: whether only one of two transactions may commit if they overlap and write the same object. */
+    /**
+     * Section 4.2: whether only one of two transactions may commit if they overlap and write the
+     * same object.
+     */
     boolean checksWrites() {
         return snapshots()
                 && (firstUpdaterWins || !writesNewest())
@@ -142,9 +151,10 @@ final class Rules {
     }
 
     /**
-     * Whether a commit compares what the transaction has read with the newest versions. Of several nodes, none sees all
-     * rw conflicts, so a transaction that writes may not have missed any (Yabandeh and Gómez Ferro, "A critique of
-     * snapshot isolation", 2012, section 4). The same holds with clocks, since others go on during a commit wait.
+     * Whether a commit compares what the transaction has read with the newest versions. Of several
+     * nodes, none sees all rw conflicts, so a transaction that writes may not have missed any
+     * (Yabandeh and Gómez Ferro, "A critique of snapshot isolation", 2012, section 4). The same
+     * holds with clocks, since others go on during a commit wait.
      */
     boolean checksReads() {
         return snapshots() && isolation == Isolation.SERIALIZABLE && (!alone || clocks);
@@ -160,7 +170,9 @@ final class Rules {
         return usesClocks() && !has(Bug.NO_COMMIT_WAIT);
     }
 
-    /** Spanner, section 4.2.1: whether the commit wait runs while the shard replicates the decision. */
+    /**
+     * Spanner, section 4.2.1: whether the commit wait runs while the shard replicates the decision.
+     */
     boolean overlapsCommitWait() {
         return waitsForClocks() && shard && !replicated;
     }

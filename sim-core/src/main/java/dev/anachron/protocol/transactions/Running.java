@@ -19,13 +19,18 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A coordinator's state for one transaction, until the decision: its statements, the participants asked, and what it has read and written. */
+/**
+ * A coordinator's state for one transaction, until the decision: its statements, the participants
+ * asked, and what it has read and written.
+ */
 final class Running implements Described {
     final TransactionKey ticket;
     final List<Statement> program;
     /** The participants that have done something for the transaction. */
     final SortedSet<NodeId> participants = new TreeSet<>();
-    /** For each participant that has answered, the id of the transaction's branch (its state) there. */
+    /**
+     * For each participant that has answered, the id of the transaction's branch (its state) there.
+     */
     final SortedMap<NodeId, Branch.Id> branches = new TreeMap<>();
 
     /** The nodes that have not answered yet. */

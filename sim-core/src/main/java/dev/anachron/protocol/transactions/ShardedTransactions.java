@@ -18,7 +18,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs {@link TransactionsProtocol} in a cluster with shards: each shard is a group of nodes that replicate its data through a log. */
+/**
+ * Runs {@link TransactionsProtocol} in a cluster with shards: each shard is a group of nodes that
+ * replicate its data through a log.
+ */
 record ShardedTransactions(
         TransactionsProtocol single,
         Shards shards,
@@ -49,7 +52,10 @@ record ShardedTransactions(
         return single.settings().stream().map(ShardedTransactions::withShards).toList();
     }
 
-    /** Drops the requirement of several nodes or of shards from a setting: even a shard of one node has a log and waits for its clock. */
+    /**
+     * Drops the requirement of several nodes or of shards from a setting: even a shard of one node
+     * has a log and waits for its clock.
+     */
     private static Setting withShards(Setting setting) {
         if (setting.name().equals("timestamps")) {
             return setting.needing(TransactionsProtocol.SNAPSHOT_ISOLATION);
@@ -90,7 +96,10 @@ record ShardedTransactions(
         return new ReplicatedNode(context, shards, shares, log);
     }
 
-    /** Each shard goes on from its most up-to-date log, as its next leader does (Raft, section 5.4.1). */
+    /**
+     * Each shard goes on from its most up-to-date log, as its next leader does (Raft, section
+     * 5.4.1).
+     */
     @Override
     public FinalState finalState(List<Node> nodes) {
         return DecidedState.finalState(shards.all().stream()

@@ -23,8 +23,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Records what each transaction did (snapshots, statements, waits, commit or abort) in the run's journal. The explanation of a run reads
- * that journal; nothing here changes the run.
+ * Records what each transaction did (snapshots, statements, waits, commit or abort) in the run's
+ * journal. The explanation of a run reads that journal; nothing here changes the run.
  */
 final class Steps {
     private Steps() {}
@@ -164,7 +164,10 @@ final class Steps {
         }
     }
 
-    /** Records an abort after a timeout. The timer of a shard may also end between two statements, when no answer is due. */
+    /**
+     * Records an abort after a timeout. The timer of a shard may also end between two statements,
+     * when no answer is due.
+     */
     static void timedOut(Running transaction, NodeId self, List<NodeId> remoteOracle, Outbox out) {
         List<NodeId> awaited = transaction.awaited.isEmpty()
                         && (transaction.prepares || transaction.snapshot == Branch.NO_SNAPSHOT)

@@ -28,7 +28,10 @@ final class Table {
             return by == null ? "" : by.text();
         }
 
-        /** The name of the version's transaction in stories, with the client instead of its connection. */
+        /**
+         * The name of the version's transaction in stories, with the client instead of its
+         * connection.
+         */
         String shownWriter() {
             return by == null ? "" : ShownText.of(by);
         }

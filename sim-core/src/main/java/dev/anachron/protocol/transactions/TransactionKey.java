@@ -14,8 +14,9 @@ import java.util.Comparator;
  * @param client the client that sent it
  * @param serial the client's count of operations
  * @param attempt the client's count of attempts at it, from 1
- * @param begunNanos when its coordinator began it. A copy of a request that arrives after a restart begins another
- *     transaction, which must not take over the branches of the first. Not part of the description
+ * @param begunNanos when its coordinator began it. A copy of a request that arrives after a restart
+ *     begins another transaction, which must not take over the branches of the first. Not part of
+ *     the description
  */
 record TransactionKey(NodeId client, long serial, long attempt, long begunNanos)
         implements Described, Comparable<TransactionKey> {

@@ -14,7 +14,10 @@ sealed interface TransactionMessage extends Message {
     /** The transaction. */
     TransactionKey ticket();
 
-    /** Whether this message promises nothing, unlike a vote or a decision. A shard's leader may send it without waiting for a majority. */
+    /**
+     * Whether this message promises nothing, unlike a vote or a decision. A shard's leader may send
+     * it without waiting for a majority.
+     */
     default boolean isTentative() {
         return this instanceof Execute
                 || this instanceof Executed
@@ -28,7 +31,8 @@ sealed interface TransactionMessage extends Message {
      * To a participant: execute this statement.
      *
      * @param step the statement's number, from 1
-     * @param branch the one that executed earlier statements at this participant; null if there were none
+     * @param branch the one that executed earlier statements at this participant; null if there
+     *     were none
      * @param snapshot the moment whose state reads see, if the level has snapshots
      */
     record Execute(
@@ -68,7 +72,8 @@ sealed interface TransactionMessage extends Message {
      * To a participant: can you commit?
      *
      * @param branch the one that executed the statements
-     * @param current whether the vote also requires that all objects which the transaction has read are unchanged
+     * @param current whether the vote also requires that all objects which the transaction has read
+     *     are unchanged
      */
     record Prepare(TransactionKey ticket, Branch.Id branch, boolean current)
             implements TransactionMessage, Advance {

@@ -30,7 +30,10 @@ sealed interface TransactionRecord extends Durable {
         }
     }
 
-    /** The objects and key prefixes that a transaction has read. After its vote they must not change until the decision. */
+    /**
+     * The objects and key prefixes that a transaction has read. After its vote they must not change
+     * until the decision.
+     */
     record Watched(TransactionKey ticket, List<String> read, List<String> conditions)
             implements TransactionRecord {
         @Override
@@ -50,7 +53,10 @@ sealed interface TransactionRecord extends Durable {
         }
     }
 
-    /** A participant has voted, and the decision was against it, or the transaction wrote nothing here. */
+    /**
+     * A participant has voted, and the decision was against it, or the transaction wrote nothing
+     * here.
+     */
     record Dropped(TransactionKey ticket) implements TransactionRecord {
         @Override
         public void describe(Description to) {
@@ -58,7 +64,10 @@ sealed interface TransactionRecord extends Durable {
         }
     }
 
-    /** A coordinator has decided to commit. Presumed abort: there is no record of the other decision. */
+    /**
+     * A coordinator has decided to commit. Presumed abort: there is no record of the other
+     * decision.
+     */
     record Decided(TransactionKey ticket, long time, List<NodeId> participants)
             implements TransactionRecord {
         @Override

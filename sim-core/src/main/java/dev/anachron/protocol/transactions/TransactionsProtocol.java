@@ -23,8 +23,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers the transactional database with the simulator: declares its settings, creates its nodes, and tells clients which node
- * coordinates a transaction.
+ * Registers the transactional database with the simulator: declares its settings, creates its
+ * nodes, and tells clients which node coordinates a transaction.
  */
 public final class TransactionsProtocol implements Protocol {
     private static final String LOCKS = "locks";
@@ -181,7 +181,9 @@ public final class TransactionsProtocol implements Protocol {
 
     private final ReplicatedLog.Maker log;
     private final Protocol logProtocol;
-    /** Which node keeps which object. Cached for all nodes of a run, since it takes time to compute. */
+    /**
+     * Which node keeps which object. Cached for all nodes of a run, since it takes time to compute.
+     */
     private @Nullable Shares shares;
 
     /** A database whose shards, if there are any, keep their data in such logs. */
@@ -239,7 +241,9 @@ public final class TransactionsProtocol implements Protocol {
                 TransactionTimer.DeadlockTimeout.class);
     }
 
-    /** A client brings a transaction to the node that keeps its first object, which coordinates it. */
+    /**
+     * A client brings a transaction to the node that keeps its first object, which coordinates it.
+     */
     @Override
     public Service service(Deployment deployment) {
         Shares keepers = Shares.of(deployment.nodes());

@@ -11,8 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which transaction waits for which at one moment. {@link DeadlockDetector} compares two such graphs to see whose wait has changed. The
- * edges are not listed, since a long queue has one for each pair.
+ * Which transaction waits for which at one moment. {@link DeadlockDetector} compares two such
+ * graphs to see whose wait has changed. The edges are not listed, since a long queue has one for
+ * each pair.
  */
 final class WaitsFor {
     private static final Owner ABSENT = new Owner();
@@ -59,7 +60,10 @@ final class WaitsFor {
                 .toList();
     }
 
-    /** The transactions that have begun to wait, or wait for others than before, in the order of the queue. */
+    /**
+     * The transactions that have begun to wait, or wait for others than before, in the order of the
+     * queue.
+     */
     List<TransactionKey> changedSince(WaitsFor before) {
         Set<TransactionKey> all = new LinkedHashSet<>(owners.keySet());
         all.addAll(before.owners.keySet());
@@ -74,7 +78,10 @@ final class WaitsFor {
                 .toList();
     }
 
-    /** The transactions that now have other locks, or are further back in the queue. The edges among the rest are as before. */
+    /**
+     * The transactions that now have other locks, or are further back in the queue. The edges among
+     * the rest are as before.
+     */
     private Set<TransactionKey> movedSince(WaitsFor before, Set<TransactionKey> all) {
         Set<TransactionKey> moved = new LinkedHashSet<>();
         for (TransactionKey key : all) {

@@ -13,15 +13,18 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 
 /**
- * Phase 3 of ZAB, for leader and followers: the leader proposes, a quorum acknowledges, the leader commits, all in one order. This relies
- * on connections that keep the order of messages. A follower that finds a gap connects again. Steps such as l.3.1 (leader) and f.3.2
- * (follower) are those of the ZAB paper.
+ * Phase 3 of ZAB, for leader and followers: the leader proposes, a quorum acknowledges, the leader
+ * commits, all in one order. This relies on connections that keep the order of messages. A follower
+ * that finds a gap connects again. Steps such as l.3.1 (leader) and f.3.2 (follower) are those of
+ * the ZAB paper.
  */
 record Broadcast(Peer peer) {
 
     // The leader
 
-    /** Step l.2.2: a quorum has accepted its history, which is thereby committed. Phase 3 begins. */
+    /**
+     * Step l.2.2: a quorum has accepted its history, which is thereby committed. Phase 3 begins.
+     */
     void beginIfAcknowledged(Leading leading, Outbox out) {
         if (acknowledged(leading) >= 0) {
             begin(leading, out);
@@ -42,7 +45,10 @@ record Broadcast(Peer peer) {
         tellCommitted(leading, out);
     }
 
-    /** A random offset for the leader's ticks. A real fault may strike at any point of a tick, so ticks must not be in step with the times of a scenario. */
+    /**
+     * A random offset for the leader's ticks. A real fault may strike at any point of a tick, so
+     * ticks must not be in step with the times of a scenario.
+     */
     private long drawPhaseNanos() {
         long tickNanos = peer.settings.tickNanos();
         return tickNanos == 0 ? 0 : peer.context.random().nextLong(tickNanos);
@@ -99,7 +105,10 @@ record Broadcast(Peer peer) {
         }
     }
 
-    /** The length of the history that a quorum has, including the leader; -1 before phase 2 has ended. */
+    /**
+     * The length of the history that a quorum has, including the leader; -1 before phase 2 has
+     * ended.
+     */
     private long acknowledged(Leading leading) {
         int others = peer.rules.followersNeeded(peer.context);
         return others == 0 ? peer.history.length() : leading.acknowledgedBy(others);
@@ -135,7 +144,10 @@ record Broadcast(Peer peer) {
         out.setTimer(heartbeat, peer.settings.heartbeatNanos());
     }
 
-    /** Whether too few followers were heard lately. Checked at most once per tick, as in ZooKeeper's Leader.lead. */
+    /**
+     * Whether too few followers were heard lately. Checked at most once per tick, as in ZooKeeper's
+     * Leader.lead.
+     */
     private boolean hasLostQuorum(Leading leading) {
         long nowNanos = peer.nowNanos();
         if (nowNanos - leading.countedNanos < peer.settings.tickNanos()) {

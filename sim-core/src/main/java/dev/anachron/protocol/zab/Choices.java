@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The latest vote of each other node in an election. It keeps a count per candidate, since recounting is slow in a large cluster. */
+/**
+ * The latest vote of each other node in an election. It keeps a count per candidate, since
+ * recounting is slow in a large cluster.
+ */
 final class Choices<C> {
     private final Map<NodeId, C> latest = new LinkedHashMap<>();
     private final transient Map<C, Integer> counts = new LinkedHashMap<>();

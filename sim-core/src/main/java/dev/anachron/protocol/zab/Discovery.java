@@ -12,9 +12,10 @@ import dev.anachron.spi.Outbox;
 import java.util.Collections;
 
 /**
- * Phase 1 of ZAB, for leader and followers: a quorum promises to follow no epoch before the new one. Quorums overlap. So no two leaders get
- * the same epoch, and the leader of an earlier epoch can no longer commit. Steps such as l.1.1 (leader) and f.1.2 (follower) are those of
- * the ZAB paper.
+ * Phase 1 of ZAB, for leader and followers: a quorum promises to follow no epoch before the new
+ * one. Quorums overlap. So no two leaders get the same epoch, and the leader of an earlier epoch
+ * can no longer commit. Steps such as l.1.1 (leader) and f.1.2 (follower) are those of the ZAB
+ * paper.
  */
 record Discovery(Peer peer, Synchronization synchronization) {
 
@@ -70,8 +71,9 @@ record Discovery(Peer peer, Synchronization synchronization) {
     // The leader
 
     /**
-     * Step l.1.1, and l.3.3 for followers that come later. A follower may have promised a later epoch to a node that
-     * did not become its leader. It can only follow in an epoch after that one.
+     * Step l.1.1, and l.3.3 for followers that come later. A follower may have promised a later
+     * epoch to a node that did not become its leader. It can only follow in an epoch after that
+     * one.
      */
     void onCurrentEpoch(NodeId from, CurrentEpoch message, Outbox out) {
         if (!(peer.role() instanceof Leading leading)) {

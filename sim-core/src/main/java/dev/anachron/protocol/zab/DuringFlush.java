@@ -12,8 +12,8 @@ import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 
 /**
- * Decides what a node may do while its disk flushes: answer reads from its last flushed state, and send proposals early. ZooKeeper does so
- * beside its SyncRequestProcessor.
+ * Decides what a node may do while its disk flushes: answer reads from its last flushed state, and
+ * send proposals early. ZooKeeper does so beside its SyncRequestProcessor.
  */
 final class DuringFlush implements ParallelFlush {
     private final Peer peer;

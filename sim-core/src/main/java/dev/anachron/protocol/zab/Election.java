@@ -11,15 +11,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Chooses the node that will try to lead (the ZAB paper's "leader oracle"), by ZooKeeper's fast leader election: a node that looks for a
- * leader votes for itself, tells the others, and changes to any vote for a node with a later history. The oracle may be wrong; phases 1 and
- * 2 keep the order of transactions safe.
+ * Chooses the node that will try to lead (the ZAB paper's "leader oracle"), by ZooKeeper's fast
+ * leader election: a node that looks for a leader votes for itself, tells the others, and changes
+ * to any vote for a node with a later history. The oracle may be wrong; phases 1 and 2 keep the
+ * order of transactions safe.
  */
 final class Election {
     private final Peer peer;
     private final Discovery discovery;
     private final Comparator<Vote> order;
-    /** The numbers of the nodes: of equal histories, that of the node with the greatest one is the better vote. */
+    /**
+     * The numbers of the nodes: of equal histories, that of the node with the greatest one is the
+     * better vote.
+     */
     private final transient Map<NodeId, Integer> numbers = new LinkedHashMap<>();
 
     Election(Peer peer, Discovery discovery) {
@@ -43,7 +47,10 @@ final class Election {
         }
     }
 
-    /** A follower that loses the connection to its leader starts an election. A leader only drops the follower, and counts its quorum later. */
+    /**
+     * A follower that loses the connection to its leader starts an election. A leader only drops
+     * the follower, and counts its quorum later.
+     */
     void onConnectionClosed(NodeId from, Outbox out) {
         if (peer.role() instanceof Following following && following.leader().equals(from)) {
             peer.look(out);
@@ -83,7 +90,10 @@ final class Election {
         }
     }
 
-    /** Joins a leader without an election if a quorum, including this node, follows it and it says that it leads. */
+    /**
+     * Joins a leader without an election if a quorum, including this node, follows it and it says
+     * that it leads.
+     */
     private void onFollowed(Looking looking, NodeId from, Notification message, Outbox out) {
         NodeId leader = message.vote().leader();
         looking.followed().put(from, leader);

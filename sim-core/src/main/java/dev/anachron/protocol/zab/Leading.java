@@ -27,7 +27,9 @@ final class Leading implements Role {
 
     Phase phase = Phase.DISCOVERY;
 
-    /** The epoch that the leader proposes and then leads; 0 before a quorum has reported its epochs. */
+    /**
+     * The epoch that the leader proposes and then leads; 0 before a quorum has reported its epochs.
+     */
     long epoch;
 
     /** When the leader last counted its quorum. */
@@ -54,7 +56,10 @@ final class Leading implements Role {
         return RoleKind.LEADER;
     }
 
-    /** The position up to which this number of followers has acknowledged the history; -1 if there are fewer. */
+    /**
+     * The position up to which this number of followers has acknowledged the history; -1 if there
+     * are fewer.
+     */
     long acknowledgedBy(int count) {
         List<Long> reached = new ArrayList<>();
         followers.values().forEach(follower -> reached.add(follower.acknowledged));

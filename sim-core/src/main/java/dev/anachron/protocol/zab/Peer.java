@@ -23,9 +23,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * The state of a ZAB node, in the words of the paper's section IV: its epochs, its role, its history (log), and the transactions that it
- * has delivered (executed). It saves and restores this state, and executes committed transactions. The parts of the protocol
- * ({@link Election}, {@link Discovery}, {@link Synchronization}, {@link Broadcast}, {@link Requests}) work on it.
+ * The state of a ZAB node, in the words of the paper's section IV: its epochs, its role, its
+ * history (log), and the transactions that it has delivered (executed). It saves and restores this
+ * state, and executes committed transactions. The parts of the protocol ({@link Election},
+ * {@link Discovery}, {@link Synchronization}, {@link Broadcast}, {@link Requests}) work on it.
  */
 final class Peer {
     final NodeContext context;
@@ -45,10 +46,14 @@ final class Peer {
     /** The store. It does not detect retries itself; {@link #execute} does. */
     private SessionStore state = new SessionStore(false);
 
-    /** The number of transactions that this node knows to be committed. All of them are delivered. */
+    /**
+     * The number of transactions that this node knows to be committed. All of them are delivered.
+     */
     private long committed;
 
-    /** The number of transactions at the start of this node's history that came from its own disk. */
+    /**
+     * The number of transactions at the start of this node's history that came from its own disk.
+     */
     private long recovered;
 
     private BiConsumer<Transaction, Outbox> delivery = (transaction, out) -> {};
@@ -135,7 +140,10 @@ final class Peer {
         askForVotes(out);
     }
 
-    /** Step f.1.1: tells the leader this node's epoch. Also called after a gap between two messages, since then a connection broke. */
+    /**
+     * Step f.1.1: tells the leader this node's epoch. Also called after a gap between two messages,
+     * since then a connection broke.
+     */
     void connect(NodeId leader, Outbox out) {
         role = new Following(leader, Phase.DISCOVERY);
         out.send(leader, new CurrentEpoch(acceptedEpoch));
@@ -199,7 +207,9 @@ final class Peer {
         accept(transaction, false, out);
     }
 
-    /** With {@link Bug#ACKNOWLEDGE_BEFORE_SAVING} this transaction and later ones are saved late. */
+    /**
+     * With {@link Bug#ACKNOWLEDGE_BEFORE_SAVING} this transaction and later ones are saved late.
+     */
     void accept(Transaction transaction, boolean late, Outbox out) {
         history.append(transaction);
         if (late && unsaved.isEmpty()) {
@@ -273,7 +283,10 @@ final class Peer {
         }
     }
 
-    /** Whether this attempt is executed although an earlier one may have been. A copy that the network made never is. */
+    /**
+     * Whether this attempt is executed although an earlier one may have been. A copy that the
+     * network made never is.
+     */
     boolean countsAsNew(Request request) {
         return executesRetries(request.command())
                 && request.attempt() > history.attemptOf(request.client(), request.serial());
@@ -284,7 +297,10 @@ final class Peer {
         return !settings.deduplicates() && !(command instanceof ZnodeRequest);
     }
 
-    /** Returns whether the transaction changed anything. A client's changes keep their order, as ZooKeeper's SessionMoved ensures. */
+    /**
+     * Returns whether the transaction changed anything. A client's changes keep their order, as
+     * ZooKeeper's SessionMoved ensures.
+     */
     private boolean execute(long position) {
         Transaction transaction = history.get(position);
         SessionStore.Session last = state.session(transaction.client());

@@ -10,7 +10,10 @@ import dev.anachron.spi.Request;
 
 import org.jspecify.annotations.Nullable;
 
-/** Records in the trace why a node refuses or waits, one method per reason. The explanation of a run quotes these phrases; they change nothing. */
+/**
+ * Records in the trace why a node refuses or waits, one method per reason. The explanation of a run
+ * quotes these phrases; they change nothing.
+ */
 final class Reasons {
     private final Peer peer;
 

@@ -27,8 +27,9 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * Serves the clients that are connected to this node, as ZooKeeper does: the node answers reads from its own state, hands changes to the
- * leader, and answers them when it has delivered them itself.
+ * Serves the clients that are connected to this node, as ZooKeeper does: the node answers reads
+ * from its own state, hands changes to the leader, and answers them when it has delivered them
+ * itself.
  */
 final class Requests {
     private static final Described NO_LEADER = to -> to.word("looking-for-a-leader");
@@ -46,7 +47,10 @@ final class Requests {
     /** By client, the read that waits until this position is delivered. */
     private final Map<NodeId, Read> synced = new LinkedHashMap<>();
 
-    /** The reads of {@link #synced} with the earliest first, and also those that their clients have replaced. */
+    /**
+     * The reads of {@link #synced} with the earliest first, and also those that their clients have
+     * replaced.
+     */
     private final transient Queue<Read> due = new PriorityQueue<>(Comparator.comparing(Read::upTo));
 
     /** The position up to which the submitted requests were answered. */
@@ -114,7 +118,10 @@ final class Requests {
                         || (request.serial() == session.serial() && !peer.countsAsNew(request)));
     }
 
-    /** A server that stops serving closes its clients' connections, so no change waits for it in vain. Called after every event. */
+    /**
+     * A server that stops serving closes its clients' connections, so no change waits for it in
+     * vain. Called after every event.
+     */
     void closeUnserved(Outbox out) {
         sessions.closeUnserved(out);
         if (peer.settings.connections() && !peer.isServing()) {
@@ -159,7 +166,9 @@ final class Requests {
         }
     }
 
-    /** {@code sync}, then read: the answer is at least as new as the leader's state at that moment. */
+    /**
+     * {@code sync}, then read: the answer is at least as new as the leader's state at that moment.
+     */
     private void onSyncedRead(Request request, Outbox out) {
         if (peer.role() instanceof Following following) {
             syncing.put(request.client(), request);

@@ -9,7 +9,8 @@ import dev.anachron.spi.RoleKind;
  * <ul>
  *   <li>Looking to Following, or to Leading: a quorum, itself included, votes for the same node.
  *   <li>Following to Looking: the leader was not heard for {@code sync-limit}, or looks itself.
- *   <li>Leading to Looking: no quorum was heard for {@code sync-limit}, or a follower has a later history.
+ *   <li>Leading to Looking: no quorum was heard for {@code sync-limit}, or a follower has a later
+ *       history.
  * </ul>
  */
 sealed interface Role permits Role.Looking, Role.Following, Leading {

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of ZAB and ZooKeeper that a scenario can break: one method each, with its known mistake. {@link Bug}
- * describes the mistakes.
+ * The rules of ZAB and ZooKeeper that a scenario can break: one method each, with its known
+ * mistake. {@link Bug} describes the mistakes.
  */
 record Rules(Set<Bug> bugs) {
     private boolean has(Bug bug) {
@@ -49,7 +49,10 @@ record Rules(Set<Bug> bugs) {
 
     // Phase 2, synchronization
 
-    /** A follower keeps its history up to the last transaction that the leader has, too; the rest goes (TRUNC). */
+    /**
+     * A follower keeps its history up to the last transaction that the leader has, too; the rest
+     * goes (TRUNC).
+     */
     Zxid kept(Zxid common, Zxid followersLast) {
         return has(Bug.DIFF_WITHOUT_TRUNC) ? followersLast : common;
     }
@@ -74,7 +77,9 @@ record Rules(Set<Bug> bugs) {
 
     // Sessions of clients
 
-    /** A new leader cannot know when a client was last heard, and counts its silence from now on. */
+    /**
+     * A new leader cannot know when a client was last heard, and counts its silence from now on.
+     */
     long firstHeardNanos(long nowNanos, long timeoutNanos) {
         return has(Bug.NEW_LEADER_ENDS_SESSIONS) ? nowNanos - timeoutNanos : nowNanos;
     }

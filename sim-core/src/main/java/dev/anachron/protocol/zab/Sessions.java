@@ -31,9 +31,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Keeps the sessions of clients as ZooKeeper does: connects clients, notifies them of changes that they watch, and ends silent sessions.
- * Each client is connected to one server, which has its watches and tells the leader of which sessions it has heard. The leader alone
- * decides that a session has ended, and writes that to the log. Without the setting {@code session-timeout} there are no sessions.
+ * Keeps the sessions of clients as ZooKeeper does: connects clients, notifies them of changes that
+ * they watch, and ends silent sessions. Each client is connected to one server, which has its
+ * watches and tells the leader of which sessions it has heard. The leader alone decides that a
+ * session has ended, and writes that to the log. Without the setting {@code session-timeout} there
+ * are no sessions.
  */
 final class Sessions {
     private final Peer peer;
@@ -100,7 +102,10 @@ final class Sessions {
         }
     }
 
-    /** A server refuses a client that has seen a newer state, so that the client's reads never go back. */
+    /**
+     * A server refuses a client that has seen a newer state, so that the client's reads never go
+     * back.
+     */
     private void connect(NodeId client, Connect connect, Outbox out) {
         String session = connect.session();
         boolean behind = peer.rules.comparesWhatClientsHaveSeen()
@@ -128,8 +133,8 @@ final class Sessions {
     }
 
     /**
-     * A server that does not serve closes its connections, and forgets which sessions it has heard (Learner.syncWithLeader creates
-     * a new session tracker). Called after every event.
+     * A server that does not serve closes its connections, and forgets which sessions it has heard
+     * (Learner.syncWithLeader creates a new session tracker). Called after every event.
      */
     void closeUnserved(Outbox out) {
         if (!peer.isServing()) {
@@ -155,7 +160,9 @@ final class Sessions {
         }
     }
 
-    /** A transaction was executed: clients are told before they can be answered from the new state. */
+    /**
+     * A transaction was executed: clients are told before they can be answered from the new state.
+     */
     private void delivered(Transaction transaction, Outbox out) {
         if (transaction.command() instanceof ZnodeRequest command) {
             executed(command, out);

@@ -10,7 +10,10 @@ import dev.anachron.spi.NodeState.Fields;
 
 import java.util.List;
 
-/** Shows a node's epochs, role and history to reports and to the checks after each step, in the words of the ZAB paper's section IV. */
+/**
+ * Shows a node's epochs, role and history to reports and to the checks after each step, in the
+ * words of the ZAB paper's section IV.
+ */
 record StateReport(Peer peer) implements ConsensusState {
 
     NodeState state() {

@@ -7,7 +7,10 @@ import dev.anachron.protocol.zab.ZabMessage.NewLeader;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.internal.RuleLog;
 
-/** Phase 2 of ZAB: a quorum accepts the leader's history, and thereby commits it. Steps such as l.2.1 are those of the ZAB paper. */
+/**
+ * Phase 2 of ZAB: a quorum accepts the leader's history, and thereby commits it. Steps such as
+ * l.2.1 are those of the ZAB paper.
+ */
 record Synchronization(Peer peer, Broadcast broadcast) {
 
     // The leader
@@ -35,7 +38,10 @@ record Synchronization(Peer peer, Broadcast broadcast) {
         broadcast.begin(leading, out);
     }
 
-    /** Tells a follower which of its transactions to keep, and sends those that it lacks (TRUNC and DIFF in ZooKeeper). */
+    /**
+     * Tells a follower which of its transactions to keep, and sends those that it lacks (TRUNC and
+     * DIFF in ZooKeeper).
+     */
     void send(Leading leading, NodeId follower, Outbox out) {
         Zxid last = leading.lasts.getOrDefault(follower, Zxid.NONE);
         long common = peer.history.upTo(last);
@@ -47,8 +53,8 @@ record Synchronization(Peer peer, Broadcast broadcast) {
     // Followers
 
     /**
-     * Step f.2.1. A follower that has lost only its connection already has this epoch's history, and keeps the
-     * transactions that it has acknowledged.
+     * Step f.2.1. A follower that has lost only its connection already has this epoch's history,
+     * and keeps the transactions that it has acknowledged.
      */
     void onNewLeader(NodeId from, NewLeader message, Outbox out) {
         boolean current = peer.role() instanceof Following following

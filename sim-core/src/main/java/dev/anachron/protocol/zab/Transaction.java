@@ -8,8 +8,8 @@ import dev.anachron.base.RandomStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of a node's history: a client's command, with the serial number by which a retry is recognised. It is also the disk record that
- * says that this entry was appended.
+ * One entry of a node's history: a client's command, with the serial number by which a retry is
+ * recognised. It is also the disk record that says that this entry was appended.
  */
 record Transaction(Zxid zxid, NodeId client, long serial, long attempt, Command command)
         implements ZabDurable {

@@ -6,7 +6,10 @@ import dev.anachron.spi.Durable;
 /** The data that a node keeps on its disk. */
 sealed interface ZabDurable extends Durable
         permits Transaction, ZabDurable.Epochs, ZabDurable.Truncated {
-    /** The latest epoch that the node has promised to follow, and the latest whose history it has accepted ({@code f.p} and {@code f.a} in the ZAB paper). */
+    /**
+     * The latest epoch that the node has promised to follow, and the latest whose history it has
+     * accepted ({@code f.p} and {@code f.a} in the ZAB paper).
+     */
     record Epochs(long accepted, long current) implements ZabDurable {
         @Override
         public void describe(Description to) {

@@ -64,8 +64,8 @@ sealed interface ZabMessage extends Message {
      *
      * @param current the epoch whose leader's history the follower has
      * @param last where that history ends
-     * @param promise false when it had accepted this epoch before, perhaps from another leader; then this
-     *     only tells what the follower has
+     * @param promise false when it had accepted this epoch before, perhaps from another leader;
+     *     then this only tells what the follower has
      */
     record AckEpoch(long epoch, long current, Zxid last, boolean promise) implements ZabMessage {
         @Override
@@ -86,8 +86,8 @@ sealed interface ZabMessage extends Message {
     // Phase 2: synchronisation
 
     /**
-     * Leader to follower: my history is yours up to {@code common}, then these transactions (NEWLEADER,
-     * with the DIFF, and the TRUNC if the follower has more).
+     * Leader to follower: my history is yours up to {@code common}, then these transactions
+     * (NEWLEADER, with the DIFF, and the TRUNC if the follower has more).
      */
     record NewLeader(long epoch, Zxid common, List<Transaction> diff) implements ZabMessage {
         @Override

@@ -23,7 +23,10 @@ import dev.anachron.spi.Timer;
 
 import java.util.List;
 
-/** Registers ZAB, the protocol of ZooKeeper, with the simulator: declares its settings and consistency levels, and creates its nodes. */
+/**
+ * Registers ZAB, the protocol of ZooKeeper, with the simulator: declares its settings and
+ * consistency levels, and creates its nodes.
+ */
 public final class ZabProtocol implements Protocol {
     static final String SESSION_TIMEOUT = "session-timeout";
 
@@ -136,7 +139,10 @@ public final class ZabProtocol implements Protocol {
                 ZabTimer.Heartbeat.class);
     }
 
-    /** Reads: {@code session} uses the server's own state, {@code leader} syncs first, and {@code strong} is broadcast like a write. */
+    /**
+     * Reads: {@code session} uses the server's own state, {@code leader} syncs first, and
+     * {@code strong} is broadcast like a write.
+     */
     @Override
     public Service service(Deployment deployment) {
         return Service.BY_LEADER

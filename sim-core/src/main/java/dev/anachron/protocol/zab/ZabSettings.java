@@ -15,7 +15,8 @@ import java.util.Set;
  * @param tickNanos the least time between two counts of a leader's quorum
  * @param finalizeWaitNanos how long a node that sees a quorum waits for a better vote
  * @param epochSize how many transactions an epoch has numbers for
- * @param sessionTimeoutNanos the silence after which a client's session ends; 0 if there are no sessions
+ * @param sessionTimeoutNanos the silence after which a client's session ends; 0 if there are no
+ *     sessions
  * @param deduplicates whether a repeated change is executed only once
  * @param bugs the broken rules
  */

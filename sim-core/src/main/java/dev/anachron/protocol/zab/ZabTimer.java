@@ -25,7 +25,10 @@ sealed interface ZabTimer extends Timer {
         }
     }
 
-    /** Leading or following has had no answer for too long. A node has one such timer, and restarts it. */
+    /**
+     * Leading or following has had no answer for too long. A node has one such timer, and restarts
+     * it.
+     */
     record GiveUp() implements ZabTimer {
         static final GiveUp ONLY = new GiveUp();
 

@@ -3,8 +3,8 @@ package dev.anachron.protocol.zab;
 import java.util.Comparator;
 
 /**
- * A transaction's identifier: its epoch, and its number among those of that epoch, from 1 (section III;
- * ZooKeeper packs both into 64 bits). Its order is the order of all transactions.
+ * A transaction's identifier: its epoch, and its number among those of that epoch, from 1 (section
+ * III; ZooKeeper packs both into 64 bits). Its order is the order of all transactions.
  */
 record Zxid(long epoch, long counter) implements Comparable<Zxid> {
     /** Before every transaction. */

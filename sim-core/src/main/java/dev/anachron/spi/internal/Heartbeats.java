@@ -5,14 +5,18 @@ import dev.anachron.spi.Outbox;
 
 import java.util.List;
 
-/** An outbox that tells a node which peers are silent, as gossiped heartbeats would. No heartbeat is sent, so a run of many days stays quick. */
+/**
+ * An outbox that tells a node which peers are silent, as gossiped heartbeats would. No heartbeat is
+ * sent, so a run of many days stays quick.
+ */
 public interface Heartbeats {
     /**
      * A node whose heartbeats do not arrive, neither directly nor through other nodes.
      *
      * @param nanos for how long; at most since the listener started
      * @param sinceStart whether it was already silent when the listener started
-     * @param crashed whether its process has crashed, and the reset of its connection could reach the listener
+     * @param crashed whether its process has crashed, and the reset of its connection could reach
+     *     the listener
      */
     record Silent(NodeId node, long nanos, boolean sinceStart, boolean crashed) {}
 

@@ -3,7 +3,10 @@ package dev.anachron.spi.internal;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Outbox;
 
-/** An outbox through which a leader reports that it gave up a change of members. The failure counts as an effect of the fault that asked for the change. */
+/**
+ * An outbox through which a leader reports that it gave up a change of members. The failure counts
+ * as an effect of the fault that asked for the change.
+ */
 public interface Instructions {
     /** Why a change of members did not happen. */
     enum Failure {

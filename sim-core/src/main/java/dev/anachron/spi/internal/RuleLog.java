@@ -3,7 +3,10 @@ package dev.anachron.spi.internal;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Outbox;
 
-/** An outbox that can record by which rule a node acted, for the explanation of a run. Such notes change no hash. */
+/**
+ * An outbox that can record by which rule a node acted, for the explanation of a run. Such notes
+ * change no hash.
+ */
 public interface RuleLog {
     void addRule(NodeId party, String rule);
 

@@ -52,7 +52,10 @@ public sealed interface TransactionStep {
     record Waited(String target, List<AttemptId> blockers, boolean held)
             implements TransactionStep {}
 
-    /** The node chose the transaction as the victim of a deadlock, in which each one waits for the next. */
+    /**
+     * The node chose the transaction as the victim of a deadlock, in which each one waits for the
+     * next.
+     */
     record Victim(List<AttemptId> cycle) implements TransactionStep {}
 
     /** The coordinator asked these nodes or shards for their votes. */
@@ -99,7 +102,10 @@ public sealed interface TransactionStep {
     /** A participant was told to commit a transaction that it does not know. */
     record CommitIgnored() implements TransactionStep {}
 
-    /** The coordinator answered a participant with an abort, since it has no record of the transaction. */
+    /**
+     * The coordinator answered a participant with an abort, since it has no record of the
+     * transaction.
+     */
     record PresumedAbort(NodeId participant) implements TransactionStep {}
 
     /** The node learned that a majority has accepted an abort. */
@@ -114,8 +120,10 @@ public sealed interface TransactionStep {
     /**
      * The coordinator aborted the attempt.
      *
-     * @param key the object that was changed, or for whose lock the coordinator itself waited; otherwise empty
-     * @param writer the other transaction of a conflict, as in {@link Action#writer}; otherwise empty
+     * @param key the object that was changed, or for whose lock the coordinator itself waited;
+     *     otherwise empty
+     * @param writer the other transaction of a conflict, as in {@link Action#writer}; otherwise
+     *     empty
      * @param awaited the nodes or shards that had not answered
      */
     record Aborted(Ground ground, String key, String writer, List<NodeId> awaited)

@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the values that a store's objects had at its last disk flush, so that reads during the next flush show only what is durable. It
- * keeps nothing until {@link #flushed} is first called.
+ * Keeps the values that a store's objects had at its last disk flush, so that reads during the next
+ * flush show only what is durable. It keeps nothing until {@link #flushed} is first called.
  *
  * @param <C> an object's value with its version
  */
@@ -29,7 +29,10 @@ public final class UndoLog<C> {
         return flushedUpTo;
     }
 
-    /** Whether a flush was reported. False again for a new store that has replaced the flushed one, as after a snapshot. */
+    /**
+     * Whether a flush was reported. False again for a new store that has replaced the flushed one,
+     * as after a snapshot.
+     */
     public boolean isKept() {
         return replaced != null;
     }
@@ -44,7 +47,10 @@ public final class UndoLog<C> {
         return replaced == null || replaced.containsKey(key);
     }
 
-    /** Whether a read need not wait for this flush. It must wait if the entry that its session has seen is applied but not yet flushed. */
+    /**
+     * Whether a read need not wait for this flush. It must wait if the entry that its session has
+     * seen is applied but not yet flushed.
+     */
     public boolean canAnswer(Version seen, Version applied) {
         return isKept()
                 && (seen.position() <= flushedUpTo.position()

@@ -23,9 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A client that takes part in a leader election or queues for a lock, by ZooKeeper's recipe; a node here is a znode in ZooKeeper's tree.
- * (1) Create a numbered node that lives as long as the session. (2) List the nodes. (3) The owner of the lowest one leads, or has the lock.
- * (4) All others watch the next lower node, (5) and go to 2 when it is gone. A lock is given back by deleting the node.
+ * A client that takes part in a leader election or queues for a lock, by ZooKeeper's recipe; a node
+ * here is a znode in ZooKeeper's tree. (1) Create a numbered node that lives as long as the
+ * session. (2) List the nodes. (3) The owner of the lowest one leads, or has the lock. (4) All
+ * others watch the next lower node, (5) and go to 2 when it is gone. A lock is given back by
+ * deleting the node.
  */
 public final class LowestNode implements Recipe {
     private static final Setting BUGS = Setting.names(
@@ -55,7 +57,9 @@ public final class LowestNode implements Recipe {
 
     private final String parent;
     private final Set<Bug> bugs;
-    /** How long the client works under the lock; 0 for a leader, which leads until its session ends. */
+    /**
+     * How long the client works under the lock; 0 for a leader, which leads until its session ends.
+     */
     private final long workNanos;
     /** How long the client rests before it queues again; 0 if it takes the lock only once. */
     private final long restNanos;
@@ -63,7 +67,10 @@ public final class LowestNode implements Recipe {
     private Phase phase = Phase.CREATING;
     /** The name of the client's node; empty before the service has answered. */
     private String ownNode = "";
-    /** The entry that created the client's node, which is its fencing token; 0 before the service has answered. */
+    /**
+     * The entry that created the client's node, which is its fencing token; 0 before the service
+     * has answered.
+     */
     private long token;
 
     private enum Phase {
@@ -193,14 +200,19 @@ public final class LowestNode implements Recipe {
     }
 
     private void onListing(List<String> names, RecipeContext context) {
-        List<String> byNumber = names.stream().sorted(Comparator.comparingLong(Znodes::number)).toList();
+        List<String> byNumber =
+                names.stream().sorted(Comparator.comparingLong(Znodes::number)).toList();
         if (ownNode.isEmpty()) {
-            ownNode = byNumber.stream().filter(name -> isOwn(name, context)).findFirst().orElse("");
+            ownNode = byNumber.stream()
+                    .filter(name -> isOwn(name, context))
+                    .findFirst()
+                    .orElse("");
         }
         // A request that was given up may have created a node after all, for which its owner would
         // wait for ever.
-        Optional<String> duplicate =
-                byNumber.stream().filter(name -> isOwn(name, context) && !name.equals(ownNode)).findFirst();
+        Optional<String> duplicate = byNumber.stream()
+                .filter(name -> isOwn(name, context) && !name.equals(ownNode))
+                .findFirst();
         if (duplicate.isPresent() && !leavesNodes()) {
             context.ask(Verb.DELETE, path(duplicate.get()), false);
             list(context);

@@ -12,7 +12,10 @@ import dev.anachron.workload.WorkloadKind;
 
 import java.util.List;
 
-/** A client that acts as a server for {@link ServerList}: it registers with a znode below {@link #PARENT}, which lives as long as its session. */
+/**
+ * A client that acts as a server for {@link ServerList}: it registers with a znode below
+ * {@link #PARENT}, which lives as long as its session.
+ */
 public final class Registration implements Recipe {
     /** The node below which all servers have theirs. */
     static final String PARENT = "services";

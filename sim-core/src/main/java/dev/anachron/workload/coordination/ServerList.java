@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Service discovery. The client keeps a list of the servers, which it reads and watches in one request, and again each
- * time it is told of a change. It calls the first server of its list, also while it has no connection to the
- * coordination service: an old list is better than none.
+ * Service discovery. The client keeps a list of the servers, which it reads and watches in one
+ * request, and again each time it is told of a change. It calls the first server of its list, also
+ * while it has no connection to the coordination service: an old list is better than none.
  */
 public final class ServerList implements Recipe {
     /** The name in the history for what all servers offer. */
@@ -69,7 +69,10 @@ public final class ServerList implements Recipe {
 
     // The list
 
-    /** Also restarts the timer for calls, which stops if a session ends before the client is connected. */
+    /**
+     * Also restarts the timer for calls, which stops if a session ends before the client is
+     * connected.
+     */
     @Override
     public void joined(RecipeContext context) {
         read(true, context);

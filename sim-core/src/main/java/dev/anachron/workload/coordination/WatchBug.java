@@ -1,6 +1,9 @@
 package dev.anachron.workload.coordination;
 
-/** The known mistakes of clients that keep a copy of what they watch, which a scenario can switch on. */
+/**
+ * The known mistakes of clients that keep a copy of what they watch, which a scenario can switch
+ * on.
+ */
 public enum WatchBug {
     WATCH_ONCE(
             "A client that was told of a change reads again without setting the watch again, so that it is told only once."),

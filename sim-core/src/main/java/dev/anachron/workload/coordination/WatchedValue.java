@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Configuration by watch. The client keeps a copy of one value, which it reads and watches in one request, and again
- * each time it is told of a change. Changes between the event and the next read look like one change: the client sees only the last value.
+ * Configuration by watch. The client keeps a copy of one value, which it reads and watches in one
+ * request, and again each time it is told of a change. Changes between the event and the next read
+ * look like one change: the client sees only the last value.
  */
 public final class WatchedValue implements Recipe {
     /** The object that all such clients watch. */
@@ -120,7 +121,10 @@ public final class WatchedValue implements Recipe {
         restartTimer(context);
     }
 
-    /** The end of a connection has stopped the timer. An old value is better than none, if there is one. */
+    /**
+     * The end of a connection has stopped the timer. An old value is better than none, if there is
+     * one.
+     */
     private void restartTimer(RecipeContext context) {
         if (hasValue) {
             context.work(everyNanos);

@@ -10,7 +10,10 @@ import dev.anachron.workload.WorkloadKind;
 
 import java.util.List;
 
-/** A client that adds to one counter and reads it. By default it adds 1, so a smaller value than before is a stale one. */
+/**
+ * A client that adds to one counter and reads it. By default it adds 1, so a smaller value than
+ * before is a stale one.
+ */
 public final class CounterWorkload implements Workload {
     public static final WorkloadKind KIND = new WorkloadKind(
             "counter",

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * A producer and consumer as in Maelstrom's workload/kafka.clj. It keeps an offset for each log that is assigned to it, commits
- * what it has polled, and begins a new log at the committed offset.
+ * A producer and consumer as in Maelstrom's workload/kafka.clj. It keeps an offset for each log
+ * that is assigned to it, commits what it has polled, and begins a new log at the committed offset.
  */
 public final class KafkaWorkload implements Workload {
     public static final WorkloadKind KIND = new WorkloadKind(
@@ -39,7 +39,9 @@ public final class KafkaWorkload implements Workload {
     /** The share of operations that assign the logs in use, as in jepsen.tests.kafka. */
     private static final double ASSIGN_SHARE = 1.0 / 64;
 
-    /** The share of assignments before which the client has crashed, and so has lost its offsets. */
+    /**
+     * The share of assignments before which the client has crashed, and so has lost its offsets.
+     */
     private static final double CRASH_SHARE = 0.1;
 
     private final long keyCount;

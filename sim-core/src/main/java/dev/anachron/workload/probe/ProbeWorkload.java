@@ -12,8 +12,9 @@ import dev.anachron.workload.WorkloadKind;
 import java.util.List;
 
 /**
- * A client that measures how soon writes become visible. It runs trials, one after the other: write a register, wait, read it. The
- * registers are used alternately, so that a write has arrived everywhere long before the next one to the same register.
+ * A client that measures how soon writes become visible. It runs trials, one after the other: write
+ * a register, wait, read it. The registers are used alternately, so that a write has arrived
+ * everywhere long before the next one to the same register.
  */
 public final class ProbeWorkload implements Workload {
     public static final String NAME = "probe";

@@ -57,7 +57,10 @@ public final class RegisterWorkload implements Workload {
             RegisterWorkload::new);
 
     private static final long READABLE_CLIENTS = 100;
-    /** The reads of the first registers. Operations share them and their keys, so checkers find these in the processor's cache. */
+    /**
+     * The reads of the first registers. Operations share them and their keys, so checkers find
+     * these in the processor's cache.
+     */
     private static final List<Command.Read> READS = LongStream.range(0, 1000)
             .mapToObj(index -> new Command.Read(keyName(index)))
             .toList();

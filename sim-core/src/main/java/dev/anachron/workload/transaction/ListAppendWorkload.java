@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Reads lists and appends to them, several in one transaction. Every item is unique, so a list shows the order of its writers (Kingsbury
- * and Alvaro, "Elle", 2020). The kind {@link #RW_REGISTER} overwrites registers instead.
+ * Reads lists and appends to them, several in one transaction. Every item is unique, so a list
+ * shows the order of its writers (Kingsbury and Alvaro, "Elle", 2020). The kind
+ * {@link #RW_REGISTER} overwrites registers instead.
  */
 public final class ListAppendWorkload extends TransactionWorkload {
     private static final Setting STATEMENTS =
@@ -33,7 +34,10 @@ public final class ListAppendWorkload extends TransactionWorkload {
             false,
             (settings, client) -> new ListAppendWorkload(settings, client, Statement.Append::new));
 
-    /** Transactions like those of list-append, but on registers, whose values show less of their order. */
+    /**
+     * Transactions like those of list-append, but on registers, whose values show less of their
+     * order.
+     */
     public static final WorkloadKind RW_REGISTER = new WorkloadKind(
             "rw-register",
             "Transactions that read and write registers; every written value is unique.",

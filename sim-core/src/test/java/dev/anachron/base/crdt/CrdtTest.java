@@ -126,8 +126,8 @@ class CrdtTest {
     // All types
 
     /**
-     * Three replicas change all kinds of objects and now and then merge. Order and repetition make no
-     * difference, and the states are those of a replica that was told all operations.
+     * Three replicas change all kinds of objects and now and then merge. Order and repetition make
+     * no difference, and the states are those of a replica that was told all operations.
      */
     @Test
     void statesAndOperationsLeadToTheSameObjects() {

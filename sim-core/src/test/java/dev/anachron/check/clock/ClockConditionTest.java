@@ -23,7 +23,10 @@ import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A word is an event: node, what it does ({@code >} letter, {@code <} letter, {@code .}), and its time. */
+/**
+ * A word is an event: node, what it does ({@code >} letter, {@code <} letter, {@code .}), and its
+ * time.
+ */
 class ClockConditionTest {
     private record Letter(String name) implements Message {
         @Override

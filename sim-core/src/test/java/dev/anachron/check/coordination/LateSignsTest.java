@@ -21,7 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LateSignsTest {
 
-    /** The leader gets a client's message at 900 ms, and ends the client's second session at 1.2 s. */
+    /**
+     * The leader gets a client's message at 900 ms, and ends the client's second session at 1.2 s.
+     */
     @ParameterizedTest(name = "a request of {0}: {1}")
     @CsvSource({"c1/1, VALID", "c1/2, INVALID"})
     void aLateRequestOfAnotherSessionIsNoSignOfLife(String session, Verdict.Status status) {

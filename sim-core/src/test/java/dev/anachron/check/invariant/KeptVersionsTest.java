@@ -19,9 +19,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The search for lost versions skips most of them, and must find the same ones as a look at each. */
+/**
+ * The search for lost versions skips most of them, and must find the same ones as a look at each.
+ */
 class KeptVersionsTest {
-    /** Writes and additions that overlap, with numbers in any order. Some are never acknowledged. */
+    /**
+     * Writes and additions that overlap, with numbers in any order. Some are never acknowledged.
+     */
     private static Trace drawn(SplittableRandom random, boolean reusesNumbers) {
         List<String> made = new ArrayList<>();
         StringBuilder text = new StringBuilder();

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is lost of a replicated log: c1 was told at 19 ms that x=2 had been written, as entry 2@1. */
+/**
+ * What is lost of a replicated log: c1 was told at 19 ms that x=2 had been written, as entry 2@1.
+ */
 class LogDurabilityTest {
     private static final String WRITTEN = """
             5 n1 append 1@1 write x=1; 5 n2 append 1@1 write x=1; 6 n1 apply 1@1 write x=1; 6 n2 apply 1@1 write x=1
@@ -64,7 +66,10 @@ class LogDurabilityTest {
         assertThat(verdict(lost).status()).as("not " + why).isEqualTo(Status.INVALID);
     }
 
-    /** In Paxos, no later epoch takes a decision back, and acceptors keep it even if no node has executed it. */
+    /**
+     * In Paxos, no later epoch takes a decision back, and acceptors keep it even if no node has
+     * executed it.
+     */
     @ParameterizedTest(name = "{2}")
     @CsvSource(delimiter = '|', textBlock = """
         30 n3 accepted 2@21 noop                     | 30 n1 crashed; 31 n1 restarted; 32 n3 accepted 2@21 noop       | a node has executed it
@@ -89,7 +94,10 @@ class LogDurabilityTest {
                                 "Nothing to judge: no node noted that it applied an entry, and the reads do not show what survived."));
     }
 
-    /** After a power cut nobody remembers the epoch, and the number of the lost entry is given again. */
+    /**
+     * After a power cut nobody remembers the epoch, and the number of the lost entry is given
+     * again.
+     */
     @Test
     void whatIsNowInItsPlaceDoesNotMatter() {
         String cut = "30 n1 crashed; 30 n2 crashed; 31 n1 restarted; 31 n2 restarted; ";
@@ -110,7 +118,9 @@ class LogDurabilityTest {
                 .isEqualTo(Status.INVALID);
     }
 
-    /** n3 has the entries up to 2@2 only as a snapshot, and in a snapshot a no-op leaves no trace. */
+    /**
+     * n3 has the entries up to 2@2 only as a snapshot, and in a snapshot a no-op leaves no trace.
+     */
     @ParameterizedTest
     @CsvSource({"noop, INVALID", "write y=9, INVALID", "write x=2, VALID"})
     void aSnapshotOfTheLeaderReplacesTheWrite(String inItsPlace, Status status) {

@@ -95,7 +95,10 @@ class ReplicaDurabilityTest {
                 .status();
     }
 
-    /** The deletion 6@3 of a write 5@1: nothing of it need be left, but nothing older may be, either. */
+    /**
+     * The deletion 6@3 of a write 5@1: nothing of it need be left, but nothing older may be,
+     * either.
+     */
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', textBlock = """
         12 n2 taken 6@3; 30 n2 dropped 6@3                     | VALID   | forgotten everywhere

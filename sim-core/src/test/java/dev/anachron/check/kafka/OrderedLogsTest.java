@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OrderedLogsTest {
-    /** Steps of one client in one log: {@code send MESSAGE OFFSET}, {@code fail MESSAGE}, {@code poll FROM OFFSET=MESSAGE…}. */
+    /**
+     * Steps of one client in one log: {@code send MESSAGE OFFSET}, {@code fail MESSAGE},
+     * {@code poll FROM OFFSET=MESSAGE…}.
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -30,7 +30,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 
-/** Random histories: no verdict contradicts another one, nor, where it is certain, the definitions. */
+/**
+ * Random histories: no verdict contradicts another one, nor, where it is certain, the definitions.
+ */
 @Tag("long")
 class ClosureTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");

@@ -21,9 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The models by their definitions, word for word, for histories of a few operations on registers, and on lists
- * and sets that only grow and to which nothing is added twice: every way to lay the operations in a row is
- * tried. Which changes of unknown outcome happened, and which of two equal values was read, is tried as well.
+ * The models by their definitions, word for word, for histories of a few operations on registers,
+ * and on lists and sets that only grow and to which nothing is added twice: every way to lay the
+ * operations in a row is tried. Which changes of unknown outcome happened, and which of two equal
+ * values was read, is tried as well.
  */
 final class Definitions {
     private static final int INITIAL = -1;
@@ -117,8 +118,8 @@ final class Definitions {
     }
 
     /**
-     * Whether its object is a counter, a queue, or a set that shrinks or to which something is added twice:
-     * what it saw is not defined.
+     * Whether its object is a counter, a queue, or a set that shrinks or to which something is
+     * added twice: what it saw is not defined.
      */
     private boolean opaque(int i) {
         List<Value> added = all.stream()
@@ -374,7 +375,10 @@ final class Definitions {
         return listed;
     }
 
-    /** Tries for each read of a client all changes that it may include, and then one row for its registers. */
+    /**
+     * Tries for each read of a client all changes that it may include, and then one row for its
+     * registers.
+     */
     private boolean viewed(
             String client,
             int read,
@@ -533,7 +537,10 @@ final class Definitions {
         return true;
     }
 
-    /** The four session guarantees of Terry and others speak of reads and writes: of no other answers. */
+    /**
+     * The four session guarantees of Terry and others speak of reads and writes: of no other
+     * answers.
+     */
     private boolean reads(int i) {
         return all.get(i).isRead();
     }
@@ -559,7 +566,10 @@ final class Definitions {
         return members;
     }
 
-    /** Whether they can be laid in a row so that those that answer answer what the row before them gives. */
+    /**
+     * Whether they can be laid in a row so that those that answer answer what the row before them
+     * gives.
+     */
     private boolean row(List<Integer> members, boolean[][] before, IntPredicate answers) {
         return row(members, new ArrayList<>(), before, answers, row -> true);
     }

@@ -76,9 +76,9 @@ class DefinitionsTest {
             .toList();
 
     /**
-     * Sessions by the number of their operations; objects, each a register, a list or a set; and whether the
-     * last operations end unknown. Of the many histories of some shapes one in seven is judged, all of them
-     * when longer ones are asked for.
+     * Sessions by the number of their operations; objects, each a register, a list or a set; and
+     * whether the last operations end unknown. Of the many histories of some shapes one in seven is
+     * judged, all of them when longer ones are asked for.
      */
     @Brief(rows = 1)
     @ParameterizedTest(name = "sessions of {0} on {1}, unknown: {2}, one in {3}")
@@ -161,10 +161,10 @@ class DefinitionsTest {
     }
 
     /**
-     * Answers that do not tell what was seen: of registers to which the same value is written twice and whose
-     * compare-and-sets may be refused (d), of counters (c), queues (q) and sets that shrink (m). Judged are the
-     * models that do not depend on who saw whom; registers by the others, too. Never the opposite of the
-     * definition, and undecided no more often than that.
+     * Answers that do not tell what was seen: of registers to which the same value is written twice
+     * and whose compare-and-sets may be refused (d), of counters (c), queues (q) and sets that
+     * shrink (m). Judged are the models that do not depend on who saw whom; registers by the
+     * others, too. Never the opposite of the definition, and undecided no more often than that.
      */
     @Tag("not-for-mutants")
     @ParameterizedTest(name = "sessions of {0} on {1}, unknown: {2}, undecided: {3}")
@@ -255,8 +255,8 @@ class DefinitionsTest {
     }
 
     /**
-     * All histories of that shape: written values are unique, and reads return any of them or nothing; those of
-     * a list some of them in some order, those of a set some of them.
+     * All histories of that shape: written values are unique, and reads return any of them or
+     * nothing; those of a list some of them in some order, those of a set some of them.
      */
     static final class Histories {
         private final int[] lengths;

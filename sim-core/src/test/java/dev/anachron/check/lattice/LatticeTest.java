@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** For each model a history that breaks it and as little else as possible: no two models are the same. */
+/**
+ * For each model a history that breaks it and as little else as possible: no two models are the
+ * same.
+ */
 class LatticeTest {
     private static final List<Checker> MODELS = Checkers.GENERAL.stream()
             .filter(checker -> Lattice.has(checker.promise()))
@@ -89,8 +92,9 @@ class LatticeTest {
     }
 
     /**
-     * The log has the first addition twice, or it lost one, or an addition without an answer is in it: its
-     * order alone explains nothing. Each read is of the newest version that its client could know.
+     * The log has the first addition twice, or it lost one, or an addition without an answer is in
+     * it: its order alone explains nothing. Each read is of the newest version that its client
+     * could know.
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -143,7 +147,9 @@ class LatticeTest {
                 .doesNotStartWith("It includes");
     }
 
-    /** The checkers of the weaker models would need memory for 2,500 clients times 5,001 operations. */
+    /**
+     * The checkers of the weaker models would need memory for 2,500 clients times 5,001 operations.
+     */
     @Test
     void theStoresOrderDecidesARunWithManyClients() {
         StringBuilder history = new StringBuilder("w write x=1 [0,9] v1@1");

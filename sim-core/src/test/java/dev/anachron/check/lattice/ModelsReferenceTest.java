@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/reference/models.md} is made from the lattice and from the checkers, which must find its
- * examples as it says. {@code -Danachron.golden=rewrite} writes the page.
+ * {@code docs/reference/models.md} is made from the lattice and from the checkers, which must find
+ * its examples as it says. {@code -Danachron.golden=rewrite} writes the page.
  */
 class ModelsReferenceTest {
     private static final Path PAGE = Path.of("../docs/reference/models.md");

@@ -51,8 +51,8 @@ class OpenClientOrdersTest {
             .toList();
 
     /**
-     * Objects are registers (r), registers with equal values (d), registers with compare-and-sets (w),
-     * lists (l), sets (s), sets that shrink (m) and counters (c).
+     * Objects are registers (r), registers with equal values (d), registers with compare-and-sets
+     * (w), lists (l), sets (s), sets that shrink (m) and counters (c).
      */
     @Brief(rows = 1)
     @ParameterizedTest
@@ -120,7 +120,10 @@ class OpenClientOrdersTest {
         assertThat(verdict.evidence()).hasSize(2);
     }
 
-    /** Each connection writes, and after all answers it reads what the last one wrote. Then one more read comes. */
+    /**
+     * Each connection writes, and after all answers it reads what the last one wrote. Then one more
+     * read comes.
+     */
     @ParameterizedTest
     @CsvSource({"299, VALID", "7, INVALID"})
     void hundredsOfOverlappingOperationsNeedFewEdges(int lastAnswer, Status expected) {
@@ -202,7 +205,10 @@ class OpenClientOrdersTest {
         return HistoryText.parse(text.toString());
     }
 
-    /** A state is a digit for each item, or for each unit of a sum. Some answers lack the first item. */
+    /**
+     * A state is a digit for each item, or for each unit of a sum. Some answers lack the first
+     * item.
+     */
     private static String answer(Random random, char kind, String held) {
         boolean lacks = "lsm".indexOf(kind) >= 0 && held.length() > 1 && random.nextInt(4) == 0;
         String state = lacks ? held.substring(1) : held;

@@ -16,10 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The examples of the papers that define the models, each judged by the model's own checker. Items
- * and stories are written as numbers, and an initial 0 as nil. Operations without times run in sequence.
+ * and stories are written as numbers, and an initial 0 as nil. Operations without times run in
+ * sequence.
  */
 class PapersTest {
-    /** Herlihy and Wing, "Linearizability: a correctness condition for concurrent objects", 1990. */
+    /**
+     * Herlihy and Wing, "Linearizability: a correctness condition for concurrent objects", 1990.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         figure 1, H1    | linearizable |              | a enqueue q=1 [0,20]; b enqueue q=2 [5,15]; b dequeue q → 1 [25,35]; a dequeue q → 2 [40,50]; a enqueue q=3 [55,-]
@@ -38,8 +41,9 @@ class PapersTest {
     }
 
     /**
-     * Lamport, "How to make a multiprocessor computer that correctly executes multiprocess programs", 1979, and
-     * "On interprocess communication", 1986, where the second and third read overlap the write of 6.
+     * Lamport, "How to make a multiprocessor computer that correctly executes multiprocess
+     * programs", 1979, and "On interprocess communication", 1986, where the second and third read
+     * overlap the write of 6.
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -57,8 +61,8 @@ class PapersTest {
     }
 
     /**
-     * Ahamad and others, "Causal memory", 1995, who compare it with the PRAM of Lipton and Sandberg; and
-     * figure 2 of Bouajjani and others, "On verifying causal consistency", 2017.
+     * Ahamad and others, "Causal memory", 1995, who compare it with the PRAM of Lipton and
+     * Sandberg; and figure 2 of Bouajjani and others, "On verifying causal consistency", 2017.
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -76,8 +80,8 @@ class PapersTest {
     }
 
     /**
-     * Terry and others, "Session guarantees for weakly consistent replicated data", 1994, section 3. Each
-     * story breaks its guarantee and none of the other three.
+     * Terry and others, "Session guarantees for weakly consistent replicated data", 1994,
+     * section 3. Each story breaks its guarantee and none of the other three.
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -96,8 +100,8 @@ class PapersTest {
     }
 
     /**
-     * Terry, "Replicated data consistency explained through baseball", 2013. A read has one object, so the
-     * score is a set of runs: 1 and 2 of the visitors, 11 to 15 of the home team.
+     * Terry, "Replicated data consistency explained through baseball", 2013. A read has one object,
+     * so the score is a set of runs: 1 and 2 of the visitors, 11 to 15 of the home team.
      */
     @Test
     void baseball() {

@@ -33,8 +33,8 @@ class RandomPropagationTest {
     private static final String KEYS = "xyz";
 
     /**
-     * Objects are registers (r), registers with equal values, deletions and compare-and-sets (d), lists (l),
-     * sets (s), sets that shrink (m), counters (c) and queues (q).
+     * Objects are registers (r), registers with equal values, deletions and compare-and-sets (d),
+     * lists (l), sets (s), sets that shrink (m), counters (c) and queues (q).
      */
     @Brief(rows = 1)
     @ParameterizedTest

@@ -113,8 +113,8 @@ class WrongClocksTest {
 
     /**
      * Whether one order of all operations has the changes of each object in the order of their
-     * numbers, each read after the change that it saw, and these pairs of a session in its order; and
-     * whether a client that has seen a change finds on other objects what came before it.
+     * numbers, each read after the change that it saw, and these pairs of a session in its order;
+     * and whether a client that has seen a change finds on other objects what came before it.
      */
     private static boolean keeps(List<Operation> all, Pair ofSession) {
         Pair saw = (i, j) ->
@@ -175,7 +175,9 @@ class WrongClocksTest {
         return before;
     }
 
-    /** Clients of replicas that take over each other's values late, each with a clock of its own. */
+    /**
+     * Clients of replicas that take over each other's values late, each with a clock of its own.
+     */
     private static List<Operation> draw(RandomStream random) {
         List<Map<String, Operation>> held = new ArrayList<>();
         long[] clock = new long[REPLICAS];

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Registers with five values and compare-and-set, by more and more clients that call without a pause. */
+/**
+ * Registers with five values and compare-and-set, by more and more clients that call without a
+ * pause.
+ */
 @Tag("long")
 class BeamSearchTest {
     private static final Budget BUDGET = Budget.DEFAULT;

@@ -23,8 +23,8 @@ import net.jqwik.api.Example;
 import net.jqwik.api.Tag;
 
 /**
- * The search against an oracle that tries every order, over many small histories: twenty thousand, or as
- * many as {@code -Danachron.tries} says.
+ * The search against an oracle that tries every order, over many small histories: twenty thousand,
+ * or as many as {@code -Danachron.tries} says.
  */
 @Tag("long")
 class LinearizableOracleTest {
@@ -61,8 +61,8 @@ class LinearizableOracleTest {
     }
 
     /**
-     * What is left as proof must be a contradiction, whatever became of the other operations from its
-     * beginning on.
+     * What is left as proof must be a contradiction, whatever became of the other operations from
+     * its beginning on.
      */
     @Tag("brief")
     @Example

@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Histories that a single copy could have made, each with a twin, one character apart, that none could. */
+/**
+ * Histories that a single copy could have made, each with a twin, one character apart, that none
+ * could.
+ */
 class LinearizableTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
 
@@ -147,7 +150,10 @@ class LinearizableTest {
                 .isEqualTo("c0 read x → 0 at 0.000 s, but no client had asked to write 0 by then.");
     }
 
-    /** What is still under way on an object that zones leave to the search is no matter to the next one. */
+    /**
+     * What is still under way on an object that zones leave to the search is no matter to the next
+     * one.
+     */
     @Test
     void objectsAreJudgedOneByOne() {
         assertThat(check("""
@@ -210,7 +216,10 @@ class LinearizableTest {
         assertThat(verdict.reason()).contains("used up its memory");
     }
 
-    /** A hundred swaps at once, each of what another one leaves; the last read tells which came last. */
+    /**
+     * A hundred swaps at once, each of what another one leaves; the last read tells which came
+     * last.
+     */
     @ParameterizedTest
     @CsvSource({"100, VALID", "99, INVALID"})
     void moreThanAWordOfOpenCalls(int last, Status status) {

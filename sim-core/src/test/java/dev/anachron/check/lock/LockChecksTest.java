@@ -17,7 +17,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a lock promises and what fencing promises, each with a trace that keeps it and one that does not. */
+/**
+ * What a lock promises and what fencing promises, each with a trace that keeps it and one that does
+ * not.
+ */
 class LockChecksTest {
     private static Verdict check(String name, String trace) {
         Checker checker = Checkers.GENERAL.stream()

@@ -110,8 +110,8 @@ class NothingLostTest {
     }
 
     /**
-     * The definition word for word: known when acknowledged or first shown, and lost if the last read began later and
-     * does not have it.
+     * The definition word for word: known when acknowledged or first shown, and lost if the last
+     * read began later and does not have it.
      */
     @Test
     void ofAnySet() {

@@ -13,7 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AvailabilityTest {
-    /** A run of two nodes and 10 s, in which c1 is answered at once at the start. Each step represents a second, or its own duration. */
+    /**
+     * A run of two nodes and 10 s, in which c1 is answered at once at the start. Each step
+     * represents a second, or its own duration.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             a harmless crash         | c1 read x → nil [3000,3001]                                                          | 2000 n1 crashed; 7000 n1 restarted                  | 100 | 0

@@ -17,7 +17,9 @@ import dev.anachron.trace.TraceEvent.Sent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Traces by hand: {@code 40 n2 → n3 Beat} is a message that n2 sends and n3 takes up 2 ms later. */
+/**
+ * Traces by hand: {@code 40 n2 → n3 Beat} is a message that n2 sends and n3 takes up 2 ms later.
+ */
 class ElectionTimesTest {
     private record Word(String type) implements Message {
         @Override

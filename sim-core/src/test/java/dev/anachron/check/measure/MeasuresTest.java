@@ -51,7 +51,10 @@ class MeasuresTest {
             250 n1 paused
             """);
 
-    /** Without facts, staleness counts from the acknowledgement, and elections are unknown, which is not 0. */
+    /**
+     * Without facts, staleness counts from the acknowledgement, and elections are unknown, which is
+     * not 0.
+     */
     @ParameterizedTest
     @CsvSource({"elections, NaN", "stale-reads, 2", "staleness.max, 15", "lost-writes, NaN"})
     void silentNodesAreMeasuredByTheirAnswers(String name, Double number) {
@@ -240,7 +243,9 @@ class MeasuresTest {
         assertThat(new FreshReads(SimTime.millis(millis)).when()).isEqualTo(when);
     }
 
-    /** One of two operations failed, but the client spent three quarters of its time waiting for it. */
+    /**
+     * One of two operations failed, but the client spent three quarters of its time waiting for it.
+     */
     @Test
     void availabilityIsAShareOfTimeNotOfOperations() {
         History history = HistoryText.parse("c1 read x → nil [0,10]\nc1 read x [25,100] fail");

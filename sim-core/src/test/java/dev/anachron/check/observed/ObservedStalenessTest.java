@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ObservedStalenessTest {
-    /** The last read begins at 50 ms. The result is the number of changes that it missed, and its staleness. */
+    /**
+     * The last read begins at 50 ms. The result is the number of changes that it missed, and its
+     * staleness.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             an overwritten value   | c1 write x=1 [0,1]; c1 write x=2 [2,10]; c1 write x=3 [20,30]                        | 1     | 2 by 40

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The search by itself. The checker draws the certain consequences first, which leave it little to try;
- * here it has to find out everything, and must come to the same end.
+ * The search by itself. The checker draws the certain consequences first, which leave it little to
+ * try; here it has to find out everything, and must come to the same end.
  */
 class InterleavingSearchTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
@@ -75,7 +75,10 @@ class InterleavingSearchTest {
         assertThat(verdict.status()).isEqualTo(status);
     }
 
-    /** Gives each write a reader of its own, since the search places a write at once if no read saw it. */
+    /**
+     * Gives each write a reader of its own, since the search places a write at once if no read saw
+     * it.
+     */
     private static History withReaders(String text) {
         return HistoryText.parse(
                 text.replaceAll("write (\\w)=(\\d+) \\S+", "$0\nr$2 read $1 → $2 [90,99]"));

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The session guarantees agree with {@link SessionDefinitions} on small histories of every data type. */
+/**
+ * The session guarantees agree with {@link SessionDefinitions} on small histories of every data
+ * type.
+ */
 @Tag("long")
 class BruteForceTest {
     private static final int HISTORIES =
@@ -188,7 +191,9 @@ class BruteForceTest {
                                 && read.version().position() < known.version().position()));
     }
 
-    /** Each change enters the log while it is under way, and each read sees a beginning of the log. */
+    /**
+     * Each change enters the log while it is under way, and each read sees a beginning of the log.
+     */
     private static List<Operation> answeredByLog(List<Operation> drawn, RandomStream random) {
         long[] moments = drawn.stream()
                 .mapToLong(one -> random.between(one.invokedNanos(), one.returnedNanos()))
@@ -243,7 +248,9 @@ class BruteForceTest {
         };
     }
 
-    /** Each answer comes from some of the changes, now and then from later ones or in another order. */
+    /**
+     * Each answer comes from some of the changes, now and then from later ones or in another order.
+     */
     private static List<Operation> draw(Type type, boolean open, RandomStream random) {
         List<Operation> all = new ArrayList<>();
         int size = (int) random.between(4, open ? 8 : 7);

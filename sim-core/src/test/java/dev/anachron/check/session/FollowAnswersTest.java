@@ -27,7 +27,10 @@ class FollowAnswersTest {
                 .check(Dossier.of(history));
     }
 
-    /** The last change explains the read if another client makes it, since real time between clients is ignored. */
+    /**
+     * The last change explains the read if another client makes it, since real time between clients
+     * is ignored.
+     */
     @ParameterizedTest(name = "{0}: {1}; {2}")
     @CsvSource(delimiter = '|', textBlock = """
             read-your-writes | a add x=2; a read x → 0                                 | add x=-2
@@ -105,7 +108,10 @@ class FollowAnswersTest {
                 .isEmpty();
     }
 
-    /** The store has no leader, and the answer of the refused compare-and-set fits no order of its versions. */
+    /**
+     * The store has no leader, and the answer of the refused compare-and-set fits no order of its
+     * versions.
+     */
     @ParameterizedTest
     @CsvSource({
         "read-your-writes, a write x=2 v2@2, INVALID",
@@ -142,7 +148,10 @@ class FollowAnswersTest {
         assertThat(check("read-your-writes", history).status()).isEqualTo(Status.INVALID);
     }
 
-    /** With so many unanswered changes, the search keeps the reads in order, which the guarantee does not demand. */
+    /**
+     * With so many unanswered changes, the search keeps the reads in order, which the guarantee
+     * does not demand.
+     */
     @Test
     void savingEdgesInventsNoViolation() {
         String history =

@@ -25,7 +25,10 @@ class OpenClientsTest {
         return Dossier.of(HistoryText.parse(history.replace(';', '\n')));
     }
 
-    /** For monotonic reads and read your writes: + holds, . holds untested, V is violated, ? is undecided. */
+    /**
+     * For monotonic reads and read your writes: + holds, . holds untested, V is violated, ? is
+     * undecided.
+     */
     private static String verdicts(String history) {
         Dossier run = run(history);
         return Stream.of(new MonotonicReads(), new ReadYourWrites())
@@ -134,7 +137,10 @@ class OpenClientsTest {
                 new History.Circumstances(true, Long.MIN_VALUE)));
     }
 
-    /** Two of its additions overwrite each other, so no single order of all additions gives its reads. */
+    /**
+     * Two of its additions overwrite each other, so no single order of all additions gives its
+     * reads.
+     */
     @ParameterizedTest
     @CsvSource({"2, VALID", "1, UNKNOWN"})
     void aLongCounterThatLostAnAdditionIsJudgedByVersionsAndSums(int last, Verdict.Status status) {

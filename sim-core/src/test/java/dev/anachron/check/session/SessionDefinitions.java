@@ -108,7 +108,10 @@ final class SessionDefinitions {
                 .values();
     }
 
-    /** Whether a client's further reads have explanations that include those of the reads before them. */
+    /**
+     * Whether a client's further reads have explanations that include those of the reads before
+     * them.
+     */
     private boolean canFollow(List<Operation> own, List<Set<Operation>> chosen) {
         if (chosen.size() == own.size()) {
             return true;
@@ -125,7 +128,10 @@ final class SessionDefinitions {
                         own, Stream.concat(chosen.stream(), Stream.of(seen)).toList()));
     }
 
-    /** The most that a guarantee means: each client sees beginnings of one sequence that keeps the order of all writers. */
+    /**
+     * The most that a guarantee means: each client sees beginnings of one sequence that keeps the
+     * order of all writers.
+     */
     boolean mustHold(Guarantee guarantee) {
         List<List<Operation>> views = sequences.stream()
                 .filter(one -> one.size() == changes.size() && inWritersOrder(one))

@@ -27,7 +27,10 @@ class SessionTest {
                 new Trace(List.of(), "")));
     }
 
-    /** Adds the writes of values that are only read, since a value that was never written breaks every model. */
+    /**
+     * Adds the writes of values that are only read, since a value that was never written breaks
+     * every model.
+     */
     private static String withWrites(String history) {
         StringBuilder all = new StringBuilder(history);
         for (String key : List.of("x", "y")) {
@@ -72,7 +75,9 @@ class SessionTest {
         assertThat(check(checker, broken).status()).as(claim).isEqualTo(Status.INVALID);
     }
 
-    /** Stores without versions: what is missing from a set or a sum shows what a session has lost. */
+    /**
+     * Stores without versions: what is missing from a set or a sum shows what a session has lost.
+     */
     @ParameterizedTest(name = "{0}: {3}")
     @CsvSource(delimiter = '|', textBlock = """
         read-your-writes | c1 add x=5 [0,9]; c2 add x=3 [0,9]; c2 add x=0 [0,9]; c1 read x → 5 [10,19]   | c1 add x=5 [0,9]; c2 add x=3 [0,9]; c2 add x=0 [0,9]; c1 read x → 3 [10,19]   | what it added itself is in the sum

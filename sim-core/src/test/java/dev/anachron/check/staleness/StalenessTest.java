@@ -48,7 +48,10 @@ class StalenessTest {
         assertThat(all.get(0).stale()).isEqualTo(missed > 0);
     }
 
-    /** n1 starts again from an old copy of its disk and uses the versions 2@1 and 3@1 for other writes. */
+    /**
+     * n1 starts again from an old copy of its disk and uses the versions 2@1 and 3@1 for other
+     * writes.
+     */
     @ParameterizedTest(name = "{0} misses {1}")
     @CsvSource(delimiter = '|', textBlock = """
         c1 read x → 2 [35,36] v2@1  | 1

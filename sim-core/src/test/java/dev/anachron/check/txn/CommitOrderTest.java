@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** On registers with dozens of transactions, the levels without a search agree with their axioms, written as matrices. */
+/**
+ * On registers with dozens of transactions, the levels without a search agree with their axioms,
+ * written as matrices.
+ */
 @Tag("long")
 class CommitOrderTest {
     private static final int SESSIONS = 4;
@@ -76,8 +79,8 @@ class CommitOrderTest {
     }
 
     /**
-     * The transactions that prove a breach, which must do so without the others. All that remains of others are the
-     * values that were read from them.
+     * The transactions that prove a breach, which must do so without the others. All that remains
+     * of others are the values that were read from them.
      */
     private static List<Drawn> only(List<Drawn> drawn, List<Evidence> evidence) {
         List<Drawn> some = new ArrayList<>(evidence.stream()
@@ -114,7 +117,10 @@ class CommitOrderTest {
                         + " before others were called."));
     }
 
-    /** Reads first, then writes; some reads return an old value, and some transactions only write, but all keys. */
+    /**
+     * Reads first, then writes; some reads return an old value, and some transactions only write,
+     * but all keys.
+     */
     private static List<Drawn> draw(Random random, int size, int oldOfThousand) {
         List<List<Integer>> versions = new ArrayList<>();
         for (int key = 0; key < KEYS; key++) {

@@ -49,7 +49,10 @@ class HealthyStoreTest {
                         assertThat(verdict.status()).as(verdict.reason()).isEqualTo(Status.VALID));
     }
 
-    /** However old a snapshot is, two writes and the read that missed one of them are enough to prove it. */
+    /**
+     * However old a snapshot is, two writes and the read that missed one of them are enough to
+     * prove it.
+     */
     @Brief(rows = 1)
     @ParameterizedTest(name = "lists={0}, {1} old")
     @CsvSource({"true, 40", "false, 40", "true, 700", "false, 700"})

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The examples of the papers that define the isolation levels, in {@link Notation}. An initial value is nil,
- * and lists show the order of versions.
+ * The examples of the papers that define the isolation levels, in {@link Notation}. An initial
+ * value is nil, and lists show the order of versions.
  */
 class IsolationPapersTest {
     @ParameterizedTest(name = "{0}")

@@ -10,7 +10,9 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a history calls its keys and values, each name gets one number, and gives its text back. */
+/**
+ * Whatever a history calls its keys and values, each name gets one number, and gives its text back.
+ */
 class NamesTest {
     @Test
     void wholeNumbersKeepTheirNumbers() {

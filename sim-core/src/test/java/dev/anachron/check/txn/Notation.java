@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Histories in short, a line for each transaction: {@code r(x,nil) w(y,1)}. Lists are {@code a(x,1)} and
- * {@code r(x,[1 2])}, and {@code p(x,nil)} is a read by a condition. All overlap and have sessions of their own, unless a
- * line begins with {@code after:}, for after all before, or {@code p1:}, for a session. A line ends with
- * {@code aborted} or {@code unknown} if it does.
+ * Histories in short, a line for each transaction: {@code r(x,nil) w(y,1)}. Lists are
+ * {@code a(x,1)} and {@code r(x,[1 2])}, and {@code p(x,nil)} is a read by a condition. All overlap
+ * and have sessions of their own, unless a line begins with {@code after:}, for after all before,
+ * or {@code p1:}, for a session. A line ends with {@code aborted} or {@code unknown} if it does.
  */
 final class Notation {
     private static final Pattern OPERATION = Pattern.compile("([rwap])\\((\\w+),([^)]*)\\)");

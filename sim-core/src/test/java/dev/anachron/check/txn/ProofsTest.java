@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A proof contains every transaction that it needs; {@code -Danachron.transactions=N} tries more histories. */
+/**
+ * A proof contains every transaction that it needs; {@code -Danachron.transactions=N} tries more
+ * histories.
+ */
 @Tag("long")
 class ProofsTest {
     private static final int HISTORIES =

@@ -182,7 +182,10 @@ class RecordedTransactionsTest {
         assertThat(new MissingMoney().measure(dossier())).isNaN();
     }
 
-    /** A branch that forgot its vote counts on from an older version: the last of two equal ones is what is there. */
+    /**
+     * A branch that forgot its vote counts on from an older version: the last of two equal ones is
+     * what is there.
+     */
     @Test
     void moneyIsMissingIfAVersionWasGivenTwice() {
         List<Statement> pay = List.of(new Statement.Change("a", -5), new Statement.Change("b", 5));

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** On small random histories the judge agrees with the definitions; {@code -Danachron.transactions=N} tries more. */
+/**
+ * On small random histories the judge agrees with the definitions;
+ * {@code -Danachron.transactions=N} tries more.
+ */
 @Tag("long")
 class SmallTransactionsTest {
     private static final int HISTORIES =
@@ -112,7 +115,10 @@ class SmallTransactionsTest {
 
     private record Asked(Kind kind, int key, int value) {}
 
-    /** Two to four transactions of up to three operations on two keys, which read anything that is written. */
+    /**
+     * Two to four transactions of up to three operations on two keys, which read anything that is
+     * written.
+     */
     static Transactions draw(Random random, boolean lists) {
         return draw(random, lists, 2 + random.nextInt(3));
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A store that carries out each transaction at one moment between its call and its return, and records what clients see.
- * One transaction can be given an old snapshot instead.
+ * A store that carries out each transaction at one moment between its call and its return, and
+ * records what clients see. One transaction can be given an old snapshot instead.
  */
 final class TransactionalStore {
     private final Random random;
@@ -44,7 +44,8 @@ final class TransactionalStore {
     /**
      * Runs clients at the same time.
      *
-     * @param stale which transaction reads and writes as if nothing had happened for some time; -1 for none
+     * @param stale which transaction reads and writes as if nothing had happened for some time; -1
+     *     for none
      */
     Transactions run(int transactions, int clients, int stale) {
         int[] open = new int[clients];

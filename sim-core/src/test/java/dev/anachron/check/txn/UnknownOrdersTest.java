@@ -14,7 +14,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Where reads do not show in which order writes came, a level holds if it does in one of all orders. */
+/**
+ * Where reads do not show in which order writes came, a level holds if it does in one of all
+ * orders.
+ */
 @Tag("long")
 class UnknownOrdersTest {
     private static final List<Promise> LEVELS =

@@ -11,9 +11,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The levels as Cerone, Bernardi and Gotsman define them (2015): there is an order of all transactions (arbitration) and a
- * part of it (visibility), and a transaction reads what the last one wrote that it sees. Everything is tried, so that
- * this needs no idea of a cycle. Sets of transactions are bits.
+ * The levels as Cerone, Bernardi and Gotsman define them (2015): there is an order of all
+ * transactions (arbitration) and a part of it (visibility), and a transaction reads what the last
+ * one wrote that it sees. Everything is tried, so that this needs no idea of a cycle. Sets of
+ * transactions are bits.
  */
 final class Visibility {
     private final Transactions on;
@@ -161,8 +162,9 @@ final class Visibility {
     }
 
     /**
-     * What the last seen writer left, and the transaction's own writes before the read. A list that one appended to
-     * oneself is a version like all others: it shows everything before it, and one sees that.
+     * What the last seen writer left, and the transaction's own writes before the read. A list that
+     * one appended to oneself is a version like all others: it shows everything before it, and one
+     * sees that.
      */
     private List<Integer> expected(List<Integer> order, int sees, int at, int read) {
         int last = -1;

@@ -68,7 +68,9 @@ class EventQueueTest {
         assertThat(happened).isEqualTo(planned);
     }
 
-    /** The hold model: what is taken schedules something later, near or far, or at its own instant. */
+    /**
+     * The hold model: what is taken schedules something later, near or far, or at its own instant.
+     */
     @Property(seed = "20261121", tries = 300)
     void itAgreesWithASortedListHoweverEventsComeAndGo(
             @ForAll @LongRange(min = 0) long seed,

@@ -9,7 +9,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** A client repeats a request only if its node has read it, and that goes by the oldest waiting message. */
+/**
+ * A client repeats a request only if its node has read it, and that goes by the oldest waiting
+ * message.
+ */
 class InboxTest {
     @Test
     @SuppressWarnings("NullAway") // the order depends on neither receiver nor content

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 
 /** Stories of reads that found nothing. */
 class EmptyReadStoryTest {
-    /** After Amazon's outage of 20 October 2025, in which two programs emptied the record of a healthy service. */
+    /**
+     * After Amazon's outage of 20 October 2025, in which two programs emptied the record of a
+     * healthy service.
+     */
     @Test
     void anOldWriteReplacesANewerOneAndIsDeletedAsOld() {
         assertThat(story("""

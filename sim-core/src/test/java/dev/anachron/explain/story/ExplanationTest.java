@@ -69,7 +69,10 @@ class ExplanationTest {
                         """);
     }
 
-    /** What a fault made others believe outlives it; any other fault that was over by then gives way to a later one. */
+    /**
+     * What a fault made others believe outlives it; any other fault that was over by then gives way
+     * to a later one.
+     */
     @ParameterizedTest
     @CsvSource({"true, true", "false, false"})
     void aLieOutlivesItsFault(boolean lies, boolean told) {

@@ -26,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * No answer is older than the time to live, whatever is cut, crashes, pauses or is lost. Between caches
- * the time that a message takes is added: with one among 1,000 seeds and two layers it was 61 ms. With
- * {@code -Danachron.seeds=1000} over as many seeds.
+ * No answer is older than the time to live, whatever is cut, crashes, pauses or is lost. Between
+ * caches the time that a message takes is added: with one among 1,000 seeds and two layers it was
+ * 61 ms. With {@code -Danachron.seeds=1000} over as many seeds.
  */
 @Tag("long")
 class CacheSafetyTest {

@@ -19,8 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Theorem 1 of the paper: OM(m) keeps loyal generals together if there are more than 3m of them and at
- * most m traitors. Each seed is another way to lie. With {@code -Danachron.seeds=1000} over as many.
+ * Theorem 1 of the paper: OM(m) keeps loyal generals together if there are more than 3m of them and
+ * at most m traitors. Each seed is another way to lie. With {@code -Danachron.seeds=1000} over as
+ * many.
  */
 @Tag("long")
 class GeneralsSafetyTest {

@@ -37,8 +37,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three replicas change counters, sets, registers and a text under random partitions, crashes, pauses and loss. With
- * {@code -Danachron.seeds=1000} over as many seeds.
+ * Three replicas change counters, sets, registers and a text under random partitions, crashes,
+ * pauses and loss. With {@code -Danachron.seeds=1000} over as many seeds.
  */
 @Tag("long")
 class GossipSafetyTest {

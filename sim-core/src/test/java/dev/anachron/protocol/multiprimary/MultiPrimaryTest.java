@@ -95,7 +95,10 @@ class MultiPrimaryTest {
                 .hasToString("[" + found.replace(" ", ", ") + "]");
     }
 
-    /** Whatever is cut, crashes or is lost: once it is over all have the same, and replayed additions all count. */
+    /**
+     * Whatever is cut, crashes or is lost: once it is over all have the same, and replayed
+     * additions all count.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource({"last-write-wins", "replay"})
     void allAgreeInTheEnd(String conflicts) {

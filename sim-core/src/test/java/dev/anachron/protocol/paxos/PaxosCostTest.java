@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What one decision costs, in messages and in delays, when nothing goes wrong and disks take no time. */
+/**
+ * What one decision costs, in messages and in delays, when nothing goes wrong and disks take no
+ * time.
+ */
 class PaxosCostTest {
     private static final long DELAY_NANOS = SimTime.millis(10);
 

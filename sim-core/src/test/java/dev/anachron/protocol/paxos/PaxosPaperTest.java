@@ -55,7 +55,10 @@ class PaxosPaperTest {
 
     // Section 2.2: acceptors
 
-    /** "… a promise not to accept any more proposals numbered less than n and … the highest-numbered". */
+    /**
+     * "… a promise not to accept any more proposals numbered less than n and … the
+     * highest-numbered".
+     */
     @Test
     void anAcceptorPromisesAndTellsWhatItHasAccepted() {
         NodeBench n1 = node(3);
@@ -168,7 +171,9 @@ class PaxosPaperTest {
         assertThat(creeps.fires(TryAgain.ONLY)).contains("→n2 Prepare ballot=21 from=1");
     }
 
-    /** Whoever has turned to a higher ballot may learn all the same that the lower one was chosen. */
+    /**
+     * Whoever has turned to a higher ballot may learn all the same that the lower one was chosen.
+     */
     @Test
     void whatAMajorityAcceptsIsChosenThoughItsProposerGaveUp() {
         NodeBench n1 = proposer(3);

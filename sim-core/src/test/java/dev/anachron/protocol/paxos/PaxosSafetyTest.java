@@ -27,8 +27,8 @@ import net.jqwik.api.Example;
 import net.jqwik.api.Tag;
 
 /**
- * Paxos under random partitions, crashes, restarts, pauses, loss and duplicates: what is chosen stays chosen,
- * and once the faults are over everybody decides.
+ * Paxos under random partitions, crashes, restarts, pauses, loss and duplicates: what is chosen
+ * stays chosen, and once the faults are over everybody decides.
  */
 @Tag("long")
 class PaxosSafetyTest {
@@ -62,7 +62,9 @@ class PaxosSafetyTest {
                 .fault(100, 4400, new LinkFault(Filter.between(all, all), twice));
     }
 
-    /** The promises that were broken in some of the runs, and in how many; and that enough was done. */
+    /**
+     * The promises that were broken in some of the runs, and in how many; and that enough was done.
+     */
     private static SortedMap<String, String> broken(Object... deviations) {
         SortedMap<String, String> broken = new TreeMap<>();
         for (long seed = 1; seed <= SEEDS; seed++) {

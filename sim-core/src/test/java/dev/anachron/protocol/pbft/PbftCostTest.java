@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PbftCostTest {
     private static final long DELAY_NANOS = SimTime.millis(10);
 
-    /** From the request to the answers of all replicas; the client believes it after five delays. */
+    /**
+     * From the request to the answers of all replicas; the client believes it after five delays.
+     */
     @ParameterizedTest(name = "{0} replicas: {1} messages")
     @CsvSource({
         "4, 29, Commit=12 Done=4 PrePrepare=3 Prepare=9 Request=1",

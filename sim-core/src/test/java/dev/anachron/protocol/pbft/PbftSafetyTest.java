@@ -29,8 +29,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * PBFT with four replicas under random partitions, crashes, restarts, pauses and loss, and with a traitor among them:
- * no two replicas decide differently, and a second after the last fault all requests are decided.
+ * PBFT with four replicas under random partitions, crashes, restarts, pauses and loss, and with a
+ * traitor among them: no two replicas decide differently, and a second after the last fault all
+ * requests are decided.
  */
 @Tag("long")
 @net.jqwik.api.Tag("long")
@@ -119,7 +120,10 @@ class PbftSafetyTest {
         assertThat(brokenByAny(PbftSafetyTest::both)).isEmpty();
     }
 
-    /** Their many view changes left so long a timeout that clients waited for more than a second after the last fault. */
+    /**
+     * Their many view changes left so long a timeout that clients waited for more than a second
+     * after the last fault.
+     */
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {118, 174, 209, 240, 351})
     void theTimeoutShrinksAgainOnceRequestsAreExecuted(long seed) {
@@ -130,7 +134,10 @@ class PbftSafetyTest {
         return RandomFaults.onto(traitor(setups, seed), seed);
     }
 
-    /** Sooner or later a broken rule is noticed; one of them only where views change in the middle of everything. */
+    /**
+     * Sooner or later a broken rule is noticed; one of them only where views change in the middle
+     * of everything.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "small-quorum, 200, agreement",

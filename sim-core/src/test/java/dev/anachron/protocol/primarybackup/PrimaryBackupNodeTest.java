@@ -233,7 +233,9 @@ class PrimaryBackupNodeTest {
                 .containsExactly("→n2 Replicate epoch=1 prev=0@0 [1@1 c1#1 write x=7] done=1");
     }
 
-    /** Failback: the old primary throws away what the new timeline has not, and its state with it. */
+    /**
+     * Failback: the old primary throws away what the new timeline has not, and its state with it.
+     */
     @Test
     void whatTheNewTimelineHasNotIsThrownAway() {
         NodeBench n1 = store(3);
@@ -375,7 +377,10 @@ class PrimaryBackupNodeTest {
         assertThat(n1.term()).isEqualTo(3);
     }
 
-    /** Of two candidates for one epoch one gives way, or they would stand in each other's way for ever. */
+    /**
+     * Of two candidates for one epoch one gives way, or they would stand in each other's way for
+     * ever.
+     */
     @Test
     void theFirstOfTwoCandidatesStays() {
         NodeBench n1 = backup(3);

@@ -27,7 +27,9 @@ import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.Tag;
 
-/** A primary-backup store under random partitions, crashes, pauses and loss, over a hundred seeds. */
+/**
+ * A primary-backup store under random partitions, crashes, pauses and loss, over a hundred seeds.
+ */
 @Tag("long")
 class PrimaryBackupSafetyTest {
     private static final List<Promise> SAFETY = List.of(
@@ -50,7 +52,9 @@ class PrimaryBackupSafetyTest {
         return setups;
     }
 
-    /** The promises that were broken in some of a hundred runs under random faults, and in how many. */
+    /**
+     * The promises that were broken in some of a hundred runs under random faults, and in how many.
+     */
     private static SortedMap<String, Integer> broken(Object... deviations) {
         return broken(SAFETY, deviations);
     }
@@ -86,7 +90,9 @@ class PrimaryBackupSafetyTest {
         assertThat(broken("replication", "sync")).isEmpty();
     }
 
-    /** One acknowledgement and a majority that promotes: of three nodes the two have one in common. */
+    /**
+     * One acknowledgement and a majority that promotes: of three nodes the two have one in common.
+     */
     @Tag("brief")
     @Example
     void semiSynchronousReplicationLosesNoWrite() {
@@ -103,7 +109,9 @@ class PrimaryBackupSafetyTest {
                 .isEmpty();
     }
 
-    /** Who goes when asked, and not when it dies, loses nothing, though nobody waited for a copy. */
+    /**
+     * Who goes when asked, and not when it dies, loses nothing, though nobody waited for a copy.
+     */
     @Example
     void aPlannedChangeOfPrimaryNeedsNoCopies() {
         assertThat(broken(seed -> switching(store(Stores.values())).loss(0.05))).isEmpty();
@@ -152,7 +160,9 @@ class PrimaryBackupSafetyTest {
                 .containsKey("election-safety");
     }
 
-    /** The other bugs need a script, or a client that knows what it saw: see PrimaryBackupNodeTest. */
+    /**
+     * The other bugs need a script, or a client that knows what it saw: see PrimaryBackupNodeTest.
+     */
     @Example
     void aPromotedNodeWithoutBackupsIsCaught() {
         assertThat(broken("replication", "sync", "bugs", List.of("no-backups-after-promotion")))

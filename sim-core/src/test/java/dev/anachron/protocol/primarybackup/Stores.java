@@ -11,7 +11,10 @@ import java.util.TreeMap;
 public final class Stores {
     private Stores() {}
 
-    /** Without arguments asynchronous, with failover by a majority, and the old primary fenced when told. */
+    /**
+     * Without arguments asynchronous, with failover by a majority, and the old primary fenced when
+     * told.
+     */
     static Settings with(Object... deviations) {
         return Settings.of(values(deviations));
     }

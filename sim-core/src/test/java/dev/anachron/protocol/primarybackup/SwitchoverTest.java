@@ -20,7 +20,10 @@ import dev.anachron.testing.NodeBench;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A primary that is told to go, message by message. n1 is the primary, and n3 is to be the next one. */
+/**
+ * A primary that is told to go, message by message. n1 is the primary, and n3 is to be the next
+ * one.
+ */
 class SwitchoverTest {
     private static final Message TO_N3 = new TransferLeadership(new NodeId("n3"));
 

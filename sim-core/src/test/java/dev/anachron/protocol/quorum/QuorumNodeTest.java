@@ -163,7 +163,9 @@ public class QuorumNodeTest {
                 .contains("→c1 Done #1 2 from 2@4 at 2@4");
     }
 
-    /** Two coordinators gave one number to two writes, and replicas hear of them in another order. */
+    /**
+     * Two coordinators gave one number to two writes, and replicas hear of them in another order.
+     */
     @ParameterizedTest
     @CsvSource({"coordinator, 9, 9", "kept, 8, 9"})
     void ofTwoVersionsWithOneNumberEverybodyMustChooseTheSame(String ties, long one, long other) {
@@ -180,7 +182,10 @@ public class QuorumNodeTest {
                 .contains(" " + other + " from 5@");
     }
 
-    /** The second copy would be another write, for which the acknowledgements of the first do not count. */
+    /**
+     * The second copy would be another write, for which the acknowledgements of the first do not
+     * count.
+     */
     @Test
     void aRequestThatIsDeliveredTwiceIsOne() {
         NodeBench n1 = store(3, Map.of());
@@ -323,7 +328,10 @@ public class QuorumNodeTest {
         assertThat(n1.fires(new Handoffs.HandoffDue())).containsExactly("→n3 Handoff x 7 from 1@1");
     }
 
-    /** The three replicas of x are n2, n3 and n4; n5 and n1 itself stand in for two that do not answer. */
+    /**
+     * The three replicas of x are n2, n3 and n4; n5 and n1 itself stand in for two that do not
+     * answer.
+     */
     @Test
     void inASloppyQuorumStandInsCount() {
         NodeBench n1 = store(5, Map.of("replicas", 3L, "sloppy", true));

@@ -29,7 +29,9 @@ import java.util.TreeMap;
 import net.jqwik.api.Example;
 import net.jqwik.api.Tag;
 
-/** A store without a leader under random partitions, crashes, pauses and loss, over a hundred seeds. */
+/**
+ * A store without a leader under random partitions, crashes, pauses and loss, over a hundred seeds.
+ */
 @Tag("long")
 class QuorumSafetyTest {
     private static final List<Promise> PROMISES = List.of(
@@ -99,8 +101,8 @@ class QuorumSafetyTest {
     }
 
     /**
-     * By consensus everything is one thing after the other, and a request that is sent again, to whomever, is
-     * done once.
+     * By consensus everything is one thing after the other, and a request that is sent again, to
+     * whomever, is done once.
      */
     @Tag("brief")
     @Example

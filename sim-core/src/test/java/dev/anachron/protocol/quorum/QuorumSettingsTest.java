@@ -63,7 +63,9 @@ class QuorumSettingsTest {
                 .containsExactly("sloppy");
     }
 
-    /** Where the five nodes are, which settings they have, and why n1 cannot serve a level, or n5. */
+    /**
+     * Where the five nodes are, which settings they have, and why n1 cannot serve a level, or n5.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
             eu=n1,n2,n3 us=n4,n5    | -                     | local-quorum | n1 | ''

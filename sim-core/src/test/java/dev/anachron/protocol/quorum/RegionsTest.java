@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Levels that count the replicas of a region; n1 is asked, with n2 and n3 in eu, n4 to n6 in us. */
+/**
+ * Levels that count the replicas of a region; n1 is asked, with n2 and n3 in eu, n4 to n6 in us.
+ */
 class RegionsTest {
     private static final RequestKey FIRST = new RequestKey(new NodeId("c1"), 1, 1);
 
@@ -37,7 +39,10 @@ class RegionsTest {
         return Requests.of(new NodeId("c1"), 1, 1, what, new ConsistencyLevel(level), Version.NONE);
     }
 
-    /** The replicas that acknowledge, n1 being the first, up to the one with which the write is done. */
+    /**
+     * The replicas that acknowledge, n1 being the first, up to the one with which the write is
+     * done.
+     */
     @ParameterizedTest
     @CsvSource({
         "local-one,    n1",

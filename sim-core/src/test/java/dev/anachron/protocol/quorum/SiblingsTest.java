@@ -62,7 +62,10 @@ class SiblingsTest {
         return asks(store, new Command.Read("x"), VersionVector.NONE);
     }
 
-    /** Two clients that do not know of each other write through one coordinator, then one who has read. */
+    /**
+     * Two clients that do not know of each other write through one coordinator, then one who has
+     * read.
+     */
     @ParameterizedTest(name = "{0}: then {1}, and after a third write {2}")
     @CsvSource(delimiter = '|', textBlock = """
         last-write-wins | 2 from 2@1 at 2@1                  | 3 from 3@1 at 3@1
@@ -151,8 +154,8 @@ class SiblingsTest {
     }
 
     /**
-     * Merging is what makes replicas agree in the end: any order, any grouping, again and again. Whoever knows a
-     * version knows all that this one knows: clients get whole contexts.
+     * Merging is what makes replicas agree in the end: any order, any grouping, again and again.
+     * Whoever knows a version knows all that this one knows: clients get whole contexts.
      */
     @Test
     void mergingIsCommutativeAssociativeAndIdempotent() {

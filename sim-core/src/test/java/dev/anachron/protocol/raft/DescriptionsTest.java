@@ -30,8 +30,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * What reads differently has another fingerprint, and what reads the same has the same: transcript and
- * digest come from one description. Neighbours in the list differ in one thing.
+ * What reads differently has another fingerprint, and what reads the same has the same: transcript
+ * and digest come from one description. Neighbours in the list differ in one thing.
  */
 class DescriptionsTest {
     private static final NodeId C1 = new NodeId("c1");

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A follower that lags, on a network that delivers twice. A leader that sends more at every success
- * that it is told of, also at one that it knows of, begins another chain of messages with each copy:
- * these grow without bounds. Where only news is answered, copies cost a constant factor.
+ * that it is told of, also at one that it knows of, begins another chain of messages with each
+ * copy: these grow without bounds. Where only news is answered, copies cost a constant factor.
  */
 class DuplicatedRepliesTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");

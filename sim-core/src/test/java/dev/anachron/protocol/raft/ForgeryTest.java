@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What a traitor can make of a message: another one of the same kind, the same for the same chance. */
+/**
+ * What a traitor can make of a message: another one of the same kind, the same for the same chance.
+ */
 class ForgeryTest {
     private static final List<NodeId> MEMBERS =
             List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Followers that come back without entries they had acknowledged. The paper knows none: a leader never
- * looks back behind what it knows a follower to have, and such a follower refuses all that follows.
+ * Followers that come back without entries they had acknowledged. The paper knows none: a leader
+ * never looks back behind what it knows a follower to have, and such a follower refuses all that
+ * follows.
  */
 class LyingDiskTest {
     private static final int FOLLOWERS = 2;
@@ -46,7 +47,9 @@ class LyingDiskTest {
                 .filter(reply -> !reply.success());
     }
 
-    /** Once they were sent the same again at once, and refused it again, as fast as the network can. */
+    /**
+     * Once they were sent the same again at once, and refused it again, as fast as the network can.
+     */
     @Test
     void areAskedTwiceInARoundAndNotAsFastAsTheNetworkCan() {
         for (boolean pipelining : List.of(false, true)) {

@@ -60,7 +60,9 @@ final class RaftBench {
         return new NodeBench(new RaftProtocol(), Settings.of(all), size);
     }
 
-    /** n1, elected leader of term 1 by n2's vote in a cluster of three; its no-op is not committed. */
+    /**
+     * n1, elected leader of term 1 by n2's vote in a cluster of three; its no-op is not committed.
+     */
     static NodeBench leader(Object... settings) {
         NodeBench n1 = cluster(3, settings);
         n1.fires(ELECTION);

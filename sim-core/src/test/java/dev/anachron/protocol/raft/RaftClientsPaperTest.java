@@ -91,8 +91,7 @@ class RaftClientsPaperTest {
         @Test
         void theRefusalOfALateMessageOfAnEarlierReignConfirmsNothing() {
             // n1 leads term 1, is deposed, and leads again in term 3; only now do n2 and n3 get,
-            // and
-            // refuse, a heartbeat of its first reign, whose rounds had gone further than now.
+            // and refuse, a heartbeat of its first reign, whose rounds had gone further than now.
             NodeBench n2 = cluster(3);
             n2.hears("n3", append(3, at(0, 0), 0));
             AppendEntries late =

@@ -33,8 +33,8 @@ import net.jqwik.api.Example;
 import net.jqwik.api.Tag;
 
 /**
- * What Raft gained since the paper's Figure 2, all of it at once, under random faults: every promise
- * holds, and each rule that a switch breaks is missed.
+ * What Raft gained since the paper's Figure 2, all of it at once, under random faults: every
+ * promise holds, and each rule that a switch breaks is missed.
  */
 @Tag("long")
 class RaftExtensionsSafetyTest {

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 
 /** Short runs of Raft as transcripts: to be read, like a play. */
 class RaftGoldenTest {
-    /** Links of 2 ms, a disk of 1 ms, no handler time, so that the times can be followed by head. */
+    /**
+     * Links of 2 ms, a disk of 1 ms, no handler time, so that the times can be followed by head.
+     */
     private static Setups play(int nodes) {
         return Setups.raft(nodes)
                 .latency(Latency.constant(SimTime.millis(2)))
@@ -84,7 +86,10 @@ class RaftGoldenTest {
                 .build();
     }
 
-    /** A follower is away while the others' logs grow and are compacted; then leadership moves to it. */
+    /**
+     * A follower is away while the others' logs grow and are compacted; then leadership moves to
+     * it.
+     */
     private static Setup snapshot() {
         Setups setups = play(4).seconds(2)
                 .set("members", 3L)
@@ -116,7 +121,9 @@ class RaftGoldenTest {
         Golden.assertMatches("raft/membership.txt", added + transcript(snapshot(), 1600, 1620));
     }
 
-    /** With pre-vote and check-quorum; a follower loses its leader, then the leader its followers. */
+    /**
+     * With pre-vote and check-quorum; a follower loses its leader, then the leader its followers.
+     */
     private static Setup preVote() {
         return play(3).seconds(2)
                 .set("pre-vote", true)

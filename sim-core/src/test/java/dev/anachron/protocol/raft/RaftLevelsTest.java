@@ -172,7 +172,9 @@ class RaftLevelsTest {
                     .anyMatch(line -> line.startsWith("→n2 AppendEntries"));
         }
 
-        /** Entry 2 was there at 5 ms, entry 3 at 60 ms; the copy is read 50 ms behind the leader. */
+        /**
+         * Entry 2 was there at 5 ms, entry 3 at 60 ms; the copy is read 50 ms behind the leader.
+         */
         @Test
         void aFollowerAnswersAsOfATimestampThatItsLeaderHasClosed() {
             NodeBench n1 = follower(

@@ -27,8 +27,9 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 
 /**
- * Raft under random partitions, crashes, pauses and loss. The paper's five safety properties (Figure
- * 3) are checked at every event; what clients saw must be linearizable where the reads are safe.
+ * Raft under random partitions, crashes, pauses and loss. The paper's five safety properties
+ * (Figure 3) are checked at every event; what clients saw must be linearizable where the reads are
+ * safe.
  */
 @Tag("long")
 class RaftSafetyTest {
@@ -214,7 +215,9 @@ class RaftSafetyTest {
         return Long.MAX_VALUE;
     }
 
-    /** Five nodes that crash so often that elections overlap with what earlier leaders left behind. */
+    /**
+     * Five nodes that crash so often that elections overlap with what earlier leaders left behind.
+     */
     private static Run crashes(long seed, List<String> bugs) {
         Setups setups = Setups.raft(5)
                 .latency(Latency.exponential(SimTime.millis(4), SimTime.millis(1)))

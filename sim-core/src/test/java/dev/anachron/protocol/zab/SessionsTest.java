@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Sessions, their nodes and their watches, and the recipes that rely on them, in all kinds of trouble; with
- * {@code -Danachron.seeds=1000} over as many seeds.
+ * Sessions, their nodes and their watches, and the recipes that rely on them, in all kinds of
+ * trouble; with {@code -Danachron.seeds=1000} over as many seeds.
  */
 @Tag("long")
 class SessionsTest {

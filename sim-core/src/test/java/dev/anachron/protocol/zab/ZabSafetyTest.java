@@ -22,8 +22,8 @@ import net.jqwik.api.Example;
 import net.jqwik.api.Tag;
 
 /**
- * ZAB in all kinds of trouble, a hundred seeds of each. The checkers' names are Raft's; in the paper's words
- * they are integrity, total order and agreement, and primary order (section III).
+ * ZAB in all kinds of trouble, a hundred seeds of each. The checkers' names are Raft's; in the
+ * paper's words they are integrity, total order and agreement, and primary order (section III).
  */
 @Tag("long")
 class ZabSafetyTest {
@@ -55,7 +55,10 @@ class ZabSafetyTest {
         return busy(Ensembles.of(5)).seconds(8);
     }
 
-    /** What was broken in some of a hundred runs, and in how many. All faults end before the last second. */
+    /**
+     * What was broken in some of a hundred runs, and in how many. All faults end before the last
+     * second.
+     */
     private static SortedMap<String, Integer> broken(LongFunction<Setups> bySeed) {
         SortedMap<String, Integer> broken = new TreeMap<>();
         for (long seed = 1; seed <= SampleSize.of(4, 100); seed++) {

@@ -9,7 +9,10 @@ import dev.anachron.subject.Subject;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The base class of the charts about one variant. A subclass draws the figure, and this class helps with its heading. {@link Charts} lists them. */
+/**
+ * The base class of the charts about one variant. A subclass draws the figure, and this class helps
+ * with its heading. {@link Charts} lists them.
+ */
 public abstract class Chart extends ChartKind {
     protected Chart(Section section, String name, String title, String caption) {
         super(section, name, title, caption);
@@ -50,7 +53,10 @@ public abstract class Chart extends ChartKind {
         return List.of(drawAmong(judged, variants));
     }
 
-    /** The texts around a chart. Its title is the run's finding if the chart shows that measure, and otherwise the chart's name. */
+    /**
+     * The texts around a chart. Its title is the run's finding if the chart shows that measure, and
+     * otherwise the chart's name.
+     */
     protected Figure.Heading heading(
             Judged judged, Predicate<Subject> shows, List<String> details, String notice) {
         return ShownFinding.of(judged)
@@ -71,7 +77,8 @@ public abstract class Chart extends ChartKind {
     }
 
     /**
-     * The texts around a chart with a summary below its title. An empty chart repeats it in its middle.
+     * The texts around a chart with a summary below its title. An empty chart repeats it in its
+     * middle.
      *
      * @param content what the chart shows, for screen readers
      */

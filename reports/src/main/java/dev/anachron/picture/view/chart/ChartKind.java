@@ -28,7 +28,10 @@ public abstract class ChartKind {
         return caption;
     }
 
-    /** The section of the page that shows the chart. A comparison is with all other charts, or in none. */
+    /**
+     * The section of the page that shows the chart. A comparison is with all other charts, or in
+     * none.
+     */
     public final Chart.Section section() {
         return section;
     }

@@ -51,7 +51,10 @@ public final class Charts {
             new NodesChart(),
             new OperationsChart());
 
-    /** The charts with data for this variant. A run that kept only an excerpt gets no charts over time, which would mislead. */
+    /**
+     * The charts with data for this variant. A run that kept only an excerpt gets no charts over
+     * time, which would mislead.
+     */
     public static List<Chart> of(Judged judged) {
         return ALL.stream()
                 .filter(chart -> chart instanceof ConsistencyMapChart

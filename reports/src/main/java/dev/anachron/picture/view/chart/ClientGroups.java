@@ -13,11 +13,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The client groups that a chart tells apart, with their colours and labels. They are the rows of the table
- * ({@link Pooling}) if those fit.
+ * The client groups that a chart tells apart, with their colours and labels. They are the rows of
+ * the table ({@link Pooling}) if those fit.
  *
  * @param names the names of the rows; the empty name means all clients
- * @param parts the scenario's own client groups if they are few, to name the sender within a merged row
+ * @param parts the scenario's own client groups if they are few, to name the sender within a merged
+ *     row
  * @param merged whether the chart has no room for the rows of the table
  */
 public record ClientGroups(List<String> names, List<String> parts, boolean merged) {
@@ -29,7 +30,8 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
 
     /** The groups of the table, or all clients together if a chart has no room for those. */
     public static ClientGroups of(List<Judged> variants, Predicate<ClientGroups> fits) {
-        List<String> names = names(Pooling.of(variants.stream().map(Judged::setup).toList()), variants);
+        List<String> names =
+                names(Pooling.of(variants.stream().map(Judged::setup).toList()), variants);
         List<String> entries = names(Pooling.GROUPS, variants);
         List<String> parts = entries.size() > 1 && haveColours(entries) ? entries : List.of();
         ClientGroups table = new ClientGroups(names.size() > 1 ? names : ALL.names, parts, false);
@@ -37,7 +39,10 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
         return fits.test(table) || all.rowCount(variants) == table.rowCount(variants) ? table : all;
     }
 
-    /** The groups of a chart that gives each a colour. Readers come first, and get the colour of reads. */
+    /**
+     * The groups of a chart that gives each a colour. Readers come first, and get the colour of
+     * reads.
+     */
     public static ClientGroups coloured(List<Judged> variants) {
         ClientGroups groups = of(variants, some -> haveColours(some.names));
         List<String> readersFirst = groups.names.stream()
@@ -78,10 +83,15 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
 
     /** The rows of reads. */
     public List<Row> reads(Judged judged) {
-        return rows(judged).stream().filter(row -> row.requests.kind() == OperationKind.READ).toList();
+        return rows(judged).stream()
+                .filter(row -> row.requests.kind() == OperationKind.READ)
+                .toList();
     }
 
-    /** A group's colour; {@code usual} if the chart has only one group, and black for a group that it does not tell apart. */
+    /**
+     * A group's colour; {@code usual} if the chart has only one group, and black for a group that
+     * it does not tell apart.
+     */
     public Role colour(String group, Role usual) {
         if (names.size() == 1) {
             return usual;
@@ -110,7 +120,10 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
                 : apart;
     }
 
-    /** A prefix such as {@code tokyo: }. If all clients share a row, it names the only part that sends this kind of request, or is empty. */
+    /**
+     * A prefix such as {@code tokyo: }. If all clients share a row, it names the only part that
+     * sends this kind of request, or is empty.
+     */
     public String prefix(Judged judged, String group, OperationKind kind) {
         if (names.size() > 1) {
             return group + ": ";

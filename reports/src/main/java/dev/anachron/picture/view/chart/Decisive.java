@@ -31,8 +31,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A decisive moment of a run, such as when a promise broke. The static methods choose these moments for the still
- * pictures of the nodes, and fetch the nodes' states at them.
+ * A decisive moment of a run, such as when a promise broke. The static methods choose these moments
+ * for the still pictures of the nodes, and fetch the nodes' states at them.
  *
  * @param atNanos the moment
  * @param words the decisive event in a few words
@@ -86,13 +86,19 @@ public record Decisive(long atNanos, String words) {
     public static List<StatesAtMoment> states(Judged judged) {
         return new SharedData<>(
                         Decisive.class,
-                        () -> states(judged, of(judged).stream().map(Decisive::atNanos).toList()))
+                        () -> states(
+                                judged,
+                                of(judged).stream().map(Decisive::atNanos).toList()))
                 .in(judged);
     }
 
-    /** The states at these moments. The end of the run is read, too, so that an object that appears later has an empty cell. */
+    /**
+     * The states at these moments. The end of the run is read, too, so that an object that appears
+     * later has an empty cell.
+     */
     public static List<StatesAtMoment> states(Judged judged, List<Long> momentsNanos) {
-        List<Long> times = Stream.concat(momentsNanos.stream(), Stream.of(judged.simulatedNanos())).toList();
+        List<Long> times = Stream.concat(momentsNanos.stream(), Stream.of(judged.simulatedNanos()))
+                .toList();
         // Recorded states have gaps. For a moment in a gap, use only the facts of the trace.
         Run run = judged.run();
         boolean watched =
@@ -101,7 +107,10 @@ public record Decisive(long atNanos, String words) {
                 .subList(0, times.size() - 1);
     }
 
-    /** {@code linearizable is violated}, or the number that the story is about; empty without either. */
+    /**
+     * {@code linearizable is violated}, or the number that the story is about; empty without
+     * either.
+     */
     public static String broken(Judged judged) {
         return ShownFinding.of(judged)
                 .map(finding -> judged.findings().contains(finding)
@@ -176,7 +185,9 @@ public record Decisive(long atNanos, String words) {
     }
 
     private static Optional<FaultReport> firstEffectiveFault(Judged judged, long untilNanos) {
-        return judged.run().faults().stream().filter(fault -> fault.hadEffect() && fault.atNanos() < untilNanos).findFirst();
+        return judged.run().faults().stream()
+                .filter(fault -> fault.hadEffect() && fault.atNanos() < untilNanos)
+                .findFirst();
     }
 
     /** {@code 2.211s: c1 read x → 8102} */

@@ -15,7 +15,8 @@ public final class Durations {
 
     /**
      * An axis in milliseconds with room for these durations. It is logarithmic if the longest is
-     * more than ten times the typical one. Less than a microsecond counts as zero, since it only orders events.
+     * more than ten times the typical one. Less than a microsecond counts as zero, since it only
+     * orders events.
      */
     public static Axis.Numbers axis(String label, long least, long typical, long most) {
         double top = SimTime.toMillis(most);
@@ -35,7 +36,10 @@ public final class Durations {
         return axis(label, Math.min(all.getMin(), most), Math.min(all.getMin(), most), most);
     }
 
-    /** A start for a logarithmic axis. It is never a 5, whose label would displace that of the next power of ten. */
+    /**
+     * A start for a logarithmic axis. It is never a 5, whose label would displace that of the next
+     * power of ten.
+     */
     private static double tickBelow(double value) {
         double most = value / 1.15;
         int exponent = (int) Math.floor(StrictMath.log10(most));

@@ -27,7 +27,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Helpers for all charts whose x axis is the time of the run: the axis, the shaded bands of the faults, and the operations to mark as violations. */
+/**
+ * Helpers for all charts whose x axis is the time of the run: the axis, the shaded bands of the
+ * faults, and the operations to mark as violations.
+ */
 public final class OverTime {
     public static final int LONGEST_NAME = 100;
     public static final String VIOLATING = "example of a violation";
@@ -47,13 +50,18 @@ public final class OverTime {
         return new Series.Vertex(seconds(atNanos), y);
     }
 
-    /** The seconds of an instant, moved so far from the ends of the axis that a mark there is whole. */
+    /**
+     * The seconds of an instant, moved so far from the ends of the axis that a mark there is whole.
+     */
     public static double inside(Axis.Numbers x, long atNanos) {
         double inset = INSET * (x.to() - x.from());
         return Math.clamp(seconds(atNanos), x.from() + inset, x.to() - inset);
     }
 
-    /** The numbers of the operations that prove the violations which a table names. Stale reads stand out anyway. */
+    /**
+     * The numbers of the operations that prove the violations which a table names. Stale reads
+     * stand out anyway.
+     */
     public static Set<Integer> violating(Judged judged) {
         return BrokenPromises.named(Findings.subjects(judged.findings(), Status.INVALID)).stream()
                 .flatMap(promise -> Findings.named(judged, promise).stream())
@@ -121,7 +129,10 @@ public final class OverTime {
                 .map(stop -> new Interval(stop.fromNanos(), stop.toNanos()));
     }
 
-    /** Many faults are labelled by type, so that they need few lanes. Faults of recorded histories keep their spelling. */
+    /**
+     * Many faults are labelled by type, so that they need few lanes. Faults of recorded histories
+     * keep their spelling.
+     */
     private static List<Figure.Band> bands(Run run, Function<FaultReport, Stream<Interval>> times) {
         long end = endNanos(run);
         boolean labelByType =

@@ -7,7 +7,10 @@ import dev.anachron.picture.figure.Series.Vertex;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns latencies or ages into the stepped line of a chart over percentiles, without the steps that are too small to see. */
+/**
+ * Turns latencies or ages into the stepped line of a chart over percentiles, without the steps that
+ * are too small to see.
+ */
 public final class PercentileLines {
     /** A step of a curve that is narrower than this, in nines, would not be visible. */
     private static final double NARROWEST_STEP = 0.01;

@@ -20,7 +20,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The charts over time that compare real servers with the simulation: a mark per real run and window, in front of the range of the seeds. */
+/**
+ * The charts over time that compare real servers with the simulation: a mark per real run and
+ * window, in front of the range of the seeds.
+ */
 public enum RealBesideSimulated {
     THROUGHPUT("Acknowledged changes", "per second"),
     STALENESS("Stale reads", "%"),

@@ -6,7 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches data that several charts of a variant need, by storing them in the variant's {@link Dossier}.
+ * Caches data that several charts of a variant need, by storing them in the variant's
+ * {@link Dossier}.
  *
  * @param owner the class that computes them, which is the cache key
  */

@@ -23,7 +23,10 @@ public final class Thinning {
         return variants.stream().allMatch(judged -> judged.operations().size() <= MAX_LARGE_DOTS);
     }
 
-    /** The series cut into stretches along the axis, with another series on top in each stretch, so that none hides another everywhere. */
+    /**
+     * The series cut into stretches along the axis, with another series on top in each stretch, so
+     * that none hides another everywhere.
+     */
     public static List<Series> interleaved(List<Series.Points> all, Axis x) {
         List<Series> pieces = new ArrayList<>();
         for (int turn = 0; turn < all.size(); turn++) {

@@ -17,7 +17,9 @@ public final class TitleWords {
 
     private TitleWords() {}
 
-    /** The variant as titles name it: a scenario without variants needs no name for its only run. */
+    /**
+     * The variant as titles name it: a scenario without variants needs no name for its only run.
+     */
     public static Judged namedAmong(Judged judged, List<Judged> variants) {
         Scenario.Variant original = judged.variant();
         if (variants.size() > 1 || !original.name().equals("base")) {
@@ -45,8 +47,8 @@ public final class TitleWords {
     }
 
     /**
-     * A heading whose title is a finding. The subtitle has the subject, and the first sentence if that fits; the other
-     * sentences become the note. Empty ones are skipped.
+     * A heading whose title is a finding. The subtitle has the subject, and the first sentence if
+     * that fits; the other sentences become the note. Empty ones are skipped.
      */
     public static Figure.Heading heading(
             String subject, String finding, List<String> sentences, String notice) {
@@ -65,7 +67,10 @@ public final class TitleWords {
                 new Figure.Note(String.join(" ", rest)));
     }
 
-    /** A heading whose subtitle has as many clauses as fit. If any is left out, the note has them all. */
+    /**
+     * A heading whose subtitle has as many clauses as fit. If any is left out, the note has them
+     * all.
+     */
     public static Figure.Heading summary(
             String title, List<String> clauses, String alt, String notice) {
         List<String> shown = new ArrayList<>(clauses);

@@ -25,8 +25,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Turns the table of requests into the lanes of a chart, under a heading for each phase. If there are too many, some
- * are dropped. They are never merged, so that every number is also in the table.
+ * Turns the table of requests into the lanes of a chart, under a heading for each phase. If there
+ * are too many, some are dropped. They are never merged, so that every number is also in the table.
  *
  * @param asked the kind whose latency the scenario is about, or else reads
  * @param omitted what the table has more of, such as {@code phases}
@@ -41,7 +41,8 @@ public record VariantRows(
     /**
      * The requests of one kind in a row.
      *
-     * @param block the phase under which the row is drawn; a control's only row is repeated under each fault
+     * @param block the phase under which the row is drawn; a control's only row is repeated under
+     *     each fault
      */
     public record Line(Phase block, Row row, OperationKind kind) {
         public Row.Requests requests() {
@@ -92,8 +93,8 @@ public record VariantRows(
     }
 
     /**
-     * Drops lines until they fit these lanes: first the time after the faults, then kinds, phases, clients and
-     * variants.
+     * Drops lines until they fit these lanes: first the time after the faults, then kinds, phases,
+     * clients and variants.
      *
      * @param length the length of a line's bar; the kind, phase and clients of the longest are kept
      */
@@ -159,7 +160,9 @@ public record VariantRows(
         return names;
     }
 
-    /** A text beside the lane of a line, which ends with the share of answers if some are missing. */
+    /**
+     * A text beside the lane of a line, which ends with the share of answers if some are missing.
+     */
     public Series label(Line line, Role role, String words) {
         return Series.Labels.single(role, lane(line), Texts.joined("; ", words, line.answered()));
     }

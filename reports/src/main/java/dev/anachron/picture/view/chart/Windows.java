@@ -28,7 +28,10 @@ public record Windows(long lengthNanos, long endNanos) {
         return (int) Math.ceilDiv(endNanos, lengthNanos);
     }
 
-    /** The number of the window that contains a moment. The end of the run belongs to the last window. */
+    /**
+     * The number of the window that contains a moment. The end of the run belongs to the last
+     * window.
+     */
     public int at(long atNanos) {
         return (int) Math.min(count() - 1, atNanos / lengthNanos);
     }

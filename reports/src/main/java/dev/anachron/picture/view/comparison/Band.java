@@ -9,7 +9,8 @@ import java.util.List;
 /**
  * One row of the table as a horizontal stripe of a {@link DotPlot}, in the block of a phase.
  *
- * @param phase the block's phase, since the only row of a control is repeated in the block of each fault
+ * @param phase the block's phase, since the only row of a control is repeated in the block of each
+ *     fault
  * @param colour the colour of the row's dots
  * @param labels one for each {@link LabelColumn}
  * @param height the least at which the band can be read

@@ -23,11 +23,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Draws the table of requests, on as many slides as that takes: a block for each phase, a band for each row, and a panel
- * for each column that says something.
+ * Draws the table of requests, on as many slides as that takes: a block for each phase, a band for
+ * each row, and a panel for each column that says something.
  *
- * <p>Rejected: a scatter of latency and staleness, in which variants with the same numbers hide each other; and a
- * band for all clients of a variant, whose dots leave no room for their numbers.
+ * <p>Rejected: a scatter of latency and staleness, in which variants with the same numbers hide
+ * each other; and a band for all clients of a variant, whose dots leave no room for their numbers.
  */
 public final class DotPlot {
     private static final double MIN_FONT_SIZE = 12;
@@ -90,7 +90,10 @@ public final class DotPlot {
         return IntStream.range(0, plot.parts.size()).mapToObj(plot::drawing).toList();
     }
 
-    /** The columns that get a panel. Those of staleness are left out if no read was stale, unless the question is about them. */
+    /**
+     * The columns that get a panel. Those of staleness are left out if no read was stale, unless
+     * the question is about them.
+     */
     static List<RequestColumn> columns(ResultTables tables) {
         boolean stale =
                 tables.requests().rows().stream().anyMatch(row -> row.stale().any());

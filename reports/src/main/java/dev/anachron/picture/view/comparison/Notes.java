@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Words the footnotes of a dot plot, and the signs († and *) at the names of settings with lost writes or many uncounted requests. */
+/**
+ * Words the footnotes of a dot plot, and the signs († and *) at the names of settings with lost
+ * writes or many uncounted requests.
+ */
 record Notes(String basis, Set<Setting> losing, Set<Setting> uncounted) {
     private static final String LOST = "†";
     private static final String UNCOUNTED = "*";

@@ -18,7 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Draws one column of the table in a {@link DotPlot}: a dot for each number, with the table's text beside it.
+ * Draws one column of the table in a {@link DotPlot}: a dot for each number, with the table's text
+ * beside it.
  *
  * @param letters the size of the numbers, which the dots follow
  * @param spare the room right of the scale; 0 if each number finds room on one side of its dot
@@ -35,7 +36,10 @@ record Panel(
     /** The height of the labels below the last block. */
     static final double AXIS = 18;
 
-    /** The size of a dot, and the distance of its middle from its number and from the panel's edge, in letters. */
+    /**
+     * The size of a dot, and the distance of its middle from its number and from the panel's edge,
+     * in letters.
+     */
     private static final double DOT = 0.7;
 
     /** The labels of neighbouring axes must not read as one. */
@@ -86,7 +90,10 @@ record Panel(
     /** A number, and the width of its text. */
     private record Printed(double value, double width) {}
 
-    /** The x at which a number's text begins: right of its dot if it fits the panel there, and otherwise left of it. */
+    /**
+     * The x at which a number's text begins: right of its dot if it fits the panel there, and
+     * otherwise left of it.
+     */
     private double textX(Printed number) {
         double right = x(number.value) + DOT * letters;
         return spare > 0 || right + number.width <= left + width
@@ -103,10 +110,15 @@ record Panel(
         canvas.box(BACKGROUND, new Box(left, top, width, bottom - top), "");
         canvas.add(new Mark.Lines(
                 new Style.Paint(Role.GRID, Pen.THIN),
-                ruler.ticks().stream().map(tick -> new Segment(x(tick), top, x(tick), bottom)).toList()));
+                ruler.ticks().stream()
+                        .map(tick -> new Segment(x(tick), top, x(tick), bottom))
+                        .toList()));
     }
 
-    /** A refusal has no dot, since its time is no latency. The word "refused" is at the slow end, where a refusal ranks. */
+    /**
+     * A refusal has no dot, since its time is no latency. The word "refused" is at the slow end,
+     * where a refusal ranks.
+     */
     void draw(Canvas canvas, Row row, Role colour, double y) {
         Amount amount = column.in(row);
         String text = column.text(row);

@@ -15,7 +15,10 @@ import java.util.List;
 public final class PinnedNames {
     private PinnedNames() {}
 
-    /** The names and phases on plain paper. They are cut from the finished plot, since a stored page has nothing else. */
+    /**
+     * The names and phases on plain paper. They are cut from the finished plot, since a stored page
+     * has nothing else.
+     */
     public static Drawing of(Drawing plot) {
         List<Box> panels = new ArrayList<>();
         for (Mark mark : plot.marks()) {

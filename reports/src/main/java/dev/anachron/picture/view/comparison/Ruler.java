@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The scale of a dot plot's panel: percent or, with {@code times}, milliseconds from 10^{@code low} to 10^{@code high}.
+ * The scale of a dot plot's panel: percent or, with {@code times}, milliseconds from 10^{@code low}
+ * to 10^{@code high}.
  *
  * @param zero whether the left end stands for a time of 0, which has no logarithm
  */

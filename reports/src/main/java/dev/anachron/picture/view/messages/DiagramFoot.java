@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Collects, numbers and writes the footnotes and the legend below the diagrams of a {@link DiagramRow}. */
+/**
+ * Collects, numbers and writes the footnotes and the legend below the diagrams of a
+ * {@link DiagramRow}.
+ */
 public final class DiagramFoot {
     private static final TextStyle FOOTNOTE = TextStyle.plain(15, false);
     private static final TextStyle LEGEND = TextStyle.muted(13);
@@ -72,7 +75,10 @@ public final class DiagramFoot {
         return numbered ? notes.get(index) : Map.of();
     }
 
-    /** Writes footnotes and legend, and returns their lower end. For a step of a reveal, the list has each diagram's last moment; otherwise it is empty. */
+    /**
+     * Writes footnotes and legend, and returns their lower end. For a step of a reveal, the list
+     * has each diagram's last moment; otherwise it is empty.
+     */
     public double write(Canvas canvas, double width, double top, List<Long> stepNanos) {
         Canvas sheet =
                 stepNanos.isEmpty() ? canvas : new Canvas(); // footnotes would spoil a reveal

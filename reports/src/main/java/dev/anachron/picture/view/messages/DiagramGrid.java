@@ -23,8 +23,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Computes the coordinates of a space-time diagram in one size: the y of each lane, the x of each moment, and the line
- * of each arrow. The x axis is not to scale: moments are spaced so that texts and arrows have room.
+ * Computes the coordinates of a space-time diagram in one size: the y of each lane, the x of each
+ * moment, and the line of each arrow. The x axis is not to scale: moments are spaced so that texts
+ * and arrows have room.
  */
 final class DiagramGrid {
     static final double HALF_BAR = 10;
@@ -133,7 +134,10 @@ final class DiagramGrid {
         order.place(left, width);
     }
 
-    /** Asks for room for an arrow's label on the arrow's freer side, in the row next to the party that receives the request or sends the reply. */
+    /**
+     * Asks for room for an arrow's label on the arrow's freer side, in the row next to the party
+     * that receives the request or sends the reply.
+     */
     private void leaveRoom(Arrow arrow, String label) {
         boolean reply = diagram.isReply(arrow);
         double askedRow = lanes.row(reply ? arrow.from() : arrow.to());

@@ -18,7 +18,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Lays out one space-time diagram, or two side by side with the same lane positions, colours and footnotes, and finds the largest type that fits. */
+/**
+ * Lays out one space-time diagram, or two side by side with the same lane positions, colours and
+ * footnotes, and finds the largest type that fits.
+ */
 public final class DiagramRow {
     public static final double GAP = 36;
 
@@ -137,7 +140,10 @@ public final class DiagramRow {
         return new DiagramSheet(half, lanes, height, untilNanos);
     }
 
-    /** Draws one of the diagrams up to a moment, enlarged by a factor so that it fills its box, which is like the first one's. */
+    /**
+     * Draws one of the diagrams up to a moment, enlarged by a factor so that it fills its box,
+     * which is like the first one's.
+     */
     public Drawing draw(int index, Box first, double scale, long untilNanos) {
         Drawing drawing = sheet(halves.get(index), first, scale, untilNanos).drawing();
         return Marks.placed(drawing, scale, index * (first.width() + GAP), first.y());

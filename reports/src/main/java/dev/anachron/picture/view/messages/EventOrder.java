@@ -9,7 +9,10 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Assigns an x to each moment of a diagram. Moments keep their order, but are spaced by the room that arrows and texts need, not by time. */
+/**
+ * Assigns an x to each moment of a diagram. Moments keep their order, but are spaced by the room
+ * that arrows and texts need, not by time.
+ */
 final class EventOrder {
     private static final double STEP = 6;
     private static final double AFTER_PAUSE = 16;
@@ -22,7 +25,10 @@ final class EventOrder {
     private final NavigableMap<Long, List<Gap>> gaps = new TreeMap<>();
     private final NavigableMap<Long, Double> places = new TreeMap<>();
 
-    /** How a gap follows the factor: {@code NEEDED} is fixed, {@code WISHED} only shrinks, and {@code FLIGHT}, for an arrow, only grows. */
+    /**
+     * How a gap follows the factor: {@code NEEDED} is fixed, {@code WISHED} only shrinks, and
+     * {@code FLIGHT}, for an arrow, only grows.
+     */
     enum Kind {
         NEEDED,
         WISHED,

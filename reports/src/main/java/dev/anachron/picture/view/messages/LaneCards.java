@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Words what a lane shows of the fields that its node reports (its "card"): those that the author named, duties, differing members, and a lease. */
+/**
+ * Words what a lane shows of the fields that its node reports (its "card"): those that the author
+ * named, duties, differing members, and a lease.
+ */
 final class LaneCards {
     private final MessageDiagram diagram;
     private final Interval time;
@@ -47,7 +50,8 @@ final class LaneCards {
     }
 
     List<Long> changes(NodeId lane) {
-        return Stream.concat(cards.of(lane).keySet().stream(), lease(lane).keySet().stream()).toList();
+        return Stream.concat(cards.of(lane).keySet().stream(), lease(lane).keySet().stream())
+                .toList();
     }
 
     /** @param explained the moments at which the lane has other words for the end of a field */

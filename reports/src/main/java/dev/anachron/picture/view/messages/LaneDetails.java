@@ -22,7 +22,10 @@ final class LaneDetails {
         this.fromNanos = time.fromNanos();
     }
 
-    /** Sets a lane's detail; an empty phrase removes it. A change before the diagram counts from its beginning. */
+    /**
+     * Sets a lane's detail; an empty phrase removes it. A change before the diagram counts from its
+     * beginning.
+     */
     void put(NodeId lane, long nanos, Phrase detail) {
         of(lane).put(
                         Math.max(fromNanos, nanos),

@@ -10,12 +10,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the bar of a node or client in a space-time diagram shows from one moment on. It words what changed since the
- * state before.
+ * What the bar of a node or client in a space-time diagram shows from one moment on. It words what
+ * changed since the state before.
  *
  * @param role the protocol's word; empty if it tells nothing
  * @param reign such as {@code term 2}; empty unless the diagram is about an election
- * @param detail an entry that is not applied yet, a hint, the holder of a lock, an outcome, or the terms in its log
+ * @param detail an entry that is not applied yet, a hint, the holder of a lock, an outcome, or the
+ *     terms in its log
  * @param fields the fields that the node reports
  */
 public record LaneState(
@@ -26,7 +27,10 @@ public record LaneState(
         List<Phrase> detail,
         List<Phrase> fields,
         Source source) {
-    /** How a new value came, or an entry went. If no drawn arrow explains it, the bar has a * that the legend explains. */
+    /**
+     * How a new value came, or an entry went. If no drawn arrow explains it, the bar has a * that
+     * the legend explains.
+     */
     public enum Source {
         DRAWN(""),
         LOG(" applied"),
@@ -82,7 +86,10 @@ public record LaneState(
         return joined(shown.stream().map(shown -> shown.label().form(0)));
     }
 
-    /** The texts for the state's bar, the fullest first: what has changed since the state before, or else what is left. */
+    /**
+     * The texts for the state's bar, the fullest first: what has changed since the state before, or
+     * else what is left.
+     */
     public List<String> wordings(@Nullable LaneState before) {
         LaneState old = before == null ? bare(NodeStatus.RUNS, "", "") : before;
         return Stream.of(
@@ -109,7 +116,10 @@ public record LaneState(
                 .toList();
     }
 
-    /** The words for a change of role. Their short forms leave room for values, since the frame of a bar already shows who leads. */
+    /**
+     * The words for a change of role. Their short forms leave room for values, since the frame of a
+     * bar already shows who leads.
+     */
     private Phrase newRole(LaneState old) {
         if (status == NodeStatus.OUTVOTED) {
             return status == old.status

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses and labels the values that the lanes of a diagram show: those that a drawn request or sender had, or that
- * show why a request was wrong. All other values appear as {@link #OTHERS}.
+ * Chooses and labels the values that the lanes of a diagram show: those that a drawn request or
+ * sender had, or that show why a request was wrong. All other values appear as {@link #OTHERS}.
  */
 final class LaneValues {
     private static final int MAX_KEYS = 2;
@@ -115,7 +115,10 @@ final class LaneValues {
         return ValueColours.text(request.command().key(), value);
     }
 
-    /** Shows the values that beat a lost write: those that replaced it, and those that the nodes have in the end. */
+    /**
+     * Shows the values that beat a lost write: those that replaced it, and those that the nodes
+     * have in the end.
+     */
     private void showWinners(Operation lost) {
         showValuesAt(time.toNanos());
         for (HeldSpans spans : held) {
@@ -145,7 +148,10 @@ final class LaneValues {
                 : object.key() + "=" + step.getValue();
     }
 
-    /** A lane's own objects, or those that it keeps as hints. All values that are not shown become {@link #OTHERS}. */
+    /**
+     * A lane's own objects, or those that it keeps as hints. All values that are not shown become
+     * {@link #OTHERS}.
+     */
     List<Shown> at(NodeId lane, long nanos, boolean hints) {
         List<Shown> shown = new ArrayList<>();
         boolean others = false;
@@ -180,7 +186,10 @@ final class LaneValues {
                 && timeline.stop(object.node(), nanos - 1) != null;
     }
 
-    /** A text such as {@code x=value}, shortened so that it differs from the other values. The only key may be left out. */
+    /**
+     * A text such as {@code x=value}, shortened so that it differs from the other values. The only
+     * key may be left out.
+     */
     Phrase label(String whole) {
         int valueStart = whole.indexOf('=') + 1;
         String full = Shortening.among(shownValues, whole, valueStart + LETTERS);

@@ -55,7 +55,10 @@ final class LogDetails {
         writes.values().removeIf(Operation::isRead); // a read in the log changes no value
     }
 
-    /** Remembers a fact from the diagram's time, if it stores a write of the diagram or may remove one. */
+    /**
+     * Remembers a fact from the diagram's time, if it stores a write of the diagram or may remove
+     * one.
+     */
     void take(Noted noted) {
         Map<Version, Entry> entries = entries(noted.node());
         switch (noted.fact()) {
@@ -103,7 +106,10 @@ final class LogDetails {
         return DescriptionParts.requests(content).stream().anyMatch(writes::containsKey);
     }
 
-    /** Names the newest write that is stored but not applied, or else the newest that the log has lost. */
+    /**
+     * Names the newest write that is stored but not applied, or else the newest that the log has
+     * lost.
+     */
     private Phrase pendingOrGone(NavigableMap<Version, Entry> entries, ReplicaState state) {
         Phrase gone = Phrase.of("");
         for (Map.Entry<Version, Entry> known : entries.descendingMap().entrySet()) {

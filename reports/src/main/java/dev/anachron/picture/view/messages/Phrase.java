@@ -3,7 +3,10 @@ package dev.anachron.picture.view.messages;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A part of a bar's text in several wordings, the longest first, so that a narrow bar can take a shorter one. An empty wording omits the part. */
+/**
+ * A part of a bar's text in several wordings, the longest first, so that a narrow bar can take a
+ * shorter one. An empty wording omits the part.
+ */
 public record Phrase(List<String> forms) {
     static final int FORMS = 4;
 

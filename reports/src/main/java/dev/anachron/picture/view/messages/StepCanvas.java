@@ -14,7 +14,10 @@ import dev.anachron.report.messages.Arrow;
 import java.util.List;
 import java.util.Optional;
 
-/** Draws a diagram only up to a moment, for one step of a gradual reveal. Later marks are hidden but keep their room, so nothing moves between steps. */
+/**
+ * Draws a diagram only up to a moment, for one step of a gradual reveal. Later marks are hidden but
+ * keep their room, so nothing moves between steps.
+ */
 final class StepCanvas {
     /** A request that has just begun needs this width to be seen. */
     private static final double MIN_VISIBLE_WIDTH = 8;
@@ -63,7 +66,10 @@ final class StepCanvas {
         return isWhole() ? box.right() : Math.max(box.x(), Math.min(box.right(), visibleEdgeX));
     }
 
-    /** When an arrow's fate appears. A message is lost as it is sent, but the step that asks must not show that. */
+    /**
+     * When an arrow's fate appears. A message is lost as it is sent, but the step that asks must
+     * not show that.
+     */
     static long fateNanos(Arrow arrow) {
         return arrow.fate() == Arrow.Fate.UNDER_WAY
                 ? SimTime.NEVER
@@ -71,7 +77,8 @@ final class StepCanvas {
     }
 
     /**
-     * Draws as much of an arrow as this step shows. Returns its tip if the message is still under way.
+     * Draws as much of an arrow as this step shows. Returns its tip if the message is still under
+     * way.
      *
      * @param asksNanos the start of the request, if this is its first message; otherwise NEVER
      */

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Finds out how a new value came to a lane: by a drawn arrow, from the log, from the disk, or unseen. */
+/**
+ * Finds out how a new value came to a lane: by a drawn arrow, from the log, from the disk, or
+ * unseen.
+ */
 final class ValueSources {
     private final MessageDiagram diagram;
 

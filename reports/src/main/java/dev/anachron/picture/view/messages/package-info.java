@@ -1,4 +1,7 @@
-/** The space-time diagram of textbooks: a lane per party, a bar per request, and an arrow per message. Start with {@code DiagramPicture}. */
+/**
+ * The space-time diagram of textbooks: a lane per party, a bar per request, and an arrow per
+ * message. Start with {@code DiagramPicture}.
+ */
 @NullMarked
 package dev.anachron.picture.view.messages;
 

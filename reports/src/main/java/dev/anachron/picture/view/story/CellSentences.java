@@ -35,7 +35,10 @@ import dev.anachron.spi.internal.TransactionStep.Waited;
 
 import java.util.List;
 
-/** Words the steps of transactions and the dependencies between them, in a few words each, for the cells and arrows of a diagram of transactions. */
+/**
+ * Words the steps of transactions and the dependencies between them, in a few words each, for the
+ * cells and arrows of a diagram of transactions.
+ */
 final class CellSentences {
     private CellSentences() {}
 

@@ -30,7 +30,10 @@ record CutLinks(Set<List<NodeId>> links) {
         return links.contains(List.of(from, to));
     }
 
-    /** Each index in a row of nodes at which all links between the nodes before it and the rest are cut in both directions. */
+    /**
+     * Each index in a row of nodes at which all links between the nodes before it and the rest are
+     * cut in both directions.
+     */
     List<Integer> walls(List<NodeId> nodes) {
         return IntStream.range(1, nodes.size())
                 .filter(i -> nodes.subList(0, i).stream()

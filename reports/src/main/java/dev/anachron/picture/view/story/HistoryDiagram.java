@@ -30,7 +30,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Draws a small history as textbooks do: a lane per process, a labelled bar per operation, and a number for its place in a serial order. */
+/**
+ * Draws a small history as textbooks do: a lane per process, a labelled bar per operation, and a
+ * number for its place in a serial order.
+ */
 public final class HistoryDiagram {
     private static final TextStyle NAME = TextStyle.plain(16, true);
     private static final TextStyle LABEL = TextStyle.plain(15, false);
@@ -53,7 +56,10 @@ public final class HistoryDiagram {
     private final Map<Integer, Integer> rowInLane;
     private final double left;
 
-    /** The distance of each moment from the first. Only their order counts, so each bar is as wide as its label needs. */
+    /**
+     * The distance of each moment from the first. Only their order counts, so each bar is as wide
+     * as its label needs.
+     */
     private final SortedMap<Long, Double> distances = new TreeMap<>();
 
     private record Row(NodeId client, int number) {}
@@ -109,7 +115,10 @@ public final class HistoryDiagram {
                 diagram.draw("diagram narrow", StoryDiagram.NARROW));
     }
 
-    /** An operation's start as a sort key. Instant t begins at 2t and ends at 2t + 1, so operations that meet in it overlap. */
+    /**
+     * An operation's start as a sort key. Instant t begins at 2t and ends at 2t + 1, so operations
+     * that meet in it overlap.
+     */
     private static long begin(Operation operation) {
         return 2 * operation.invokedNanos();
     }
@@ -169,7 +178,10 @@ public final class HistoryDiagram {
                 new Style.Classes(classes), width, bottom + BAR_HEIGHT, "", description);
     }
 
-    /** A linearization point lies after the calls of all earlier operations, and before the answers to all later ones. */
+    /**
+     * A linearization point lies after the calls of all earlier operations, and before the answers
+     * to all later ones.
+     */
     private void drawOrder(Canvas canvas, SerialOrder serial, ToDoubleFunction<Long> x) {
         List<Operation> all = serial.operations();
         for (int i = 0; i < all.size(); i++) {

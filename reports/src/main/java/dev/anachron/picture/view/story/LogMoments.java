@@ -36,7 +36,10 @@ final class LogMoments {
 
     private LogMoments() {}
 
-    /** The chosen steps in the order of the story; none if the story is not about logs, ballots or votes. */
+    /**
+     * The chosen steps in the order of the story; none if the story is not about logs, ballots or
+     * votes.
+     */
     static List<Claim> of(Claims story) {
         boolean decided = story.all(Decision.class)
                 .anyMatch(decision -> !(decision.noted().fact() instanceof Fact.Served));
@@ -51,7 +54,10 @@ final class LogMoments {
         return story.list().stream().filter(best::contains).toList();
     }
 
-    /** A step's rank, where lower ones are chosen first: the wrong step, then the decisions around it, then how it began and ended. */
+    /**
+     * A step's rank, where lower ones are chosen first: the wrong step, then the decisions around
+     * it, then how it began and ended.
+     */
     private static int rank(Claim step, Claims story) {
         return switch (step) {
             case Members _ -> 1;

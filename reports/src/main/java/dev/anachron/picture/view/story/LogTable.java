@@ -43,7 +43,9 @@ record LogTable(
 
         /** The fullest text that fits a width, or else the shortest. */
         String fitting(TextStyle look, double width) {
-            return texts.stream().filter(text -> look.width(text) + 1 <= width).findFirst()
+            return texts.stream()
+                    .filter(text -> look.width(text) + 1 <= width)
+                    .findFirst()
                     .orElse(texts.getLast());
         }
     }

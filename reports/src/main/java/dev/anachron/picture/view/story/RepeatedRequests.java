@@ -11,11 +11,17 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 
-/** Words a remark for a script's write whose request reached its node more than once, since it may then have been applied more than once. */
+/**
+ * Words a remark for a script's write whose request reached its node more than once, since it may
+ * then have been applied more than once.
+ */
 final class RepeatedRequests {
     private RepeatedRequests() {}
 
-    /** A sentence after a space; empty if the node got the step's request once. A redirected attempt does not count. */
+    /**
+     * A sentence after a space; empty if the node got the step's request once. A redirected attempt
+     * does not count.
+     */
     static String of(Operation step, Trace trace) {
         if (step.isRead()) {
             return "";

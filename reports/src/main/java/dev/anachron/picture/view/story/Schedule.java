@@ -35,8 +35,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws the steps of transactions as a table, with time running down and a column for each transaction. Faults and lost
- * messages are bands across it. A transaction in two-phase commit has a column per node.
+ * Draws the steps of transactions as a table, with time running down and a column for each
+ * transaction. Faults and lost messages are bands across it. A transaction in two-phase commit has
+ * a column per node.
  */
 final class Schedule {
     private static final TextStyle HEAD = TextStyle.plain(16, true);
@@ -235,7 +236,9 @@ final class Schedule {
         } else if (claim instanceof EventClaim.Clock wrong) {
             texts.add("wrong clock of " + wrong.clock().node());
         }
-        return texts.stream().filter(text -> TEXT.width(text) + 12 <= row.width()).findFirst()
+        return texts.stream()
+                .filter(text -> TEXT.width(text) + 12 <= row.width())
+                .findFirst()
                 .orElse(texts.getFirst());
     }
 

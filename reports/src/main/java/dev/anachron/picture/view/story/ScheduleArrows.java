@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Draws the arrows between the cells of a {@link Schedule}: dependencies, waits, and the messages of two-phase commit. */
+/**
+ * Draws the arrows between the cells of a {@link Schedule}: dependencies, waits, and the messages
+ * of two-phase commit.
+ */
 record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
     void draw(List<Claim> story) {
         for (Claim claim : story) {
@@ -59,7 +62,10 @@ record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
         }
     }
 
-    /** Draws the arrows that lead to a step. A vote answers the request to prepare, a commit needs every vote, and a participant acts on the decision. */
+    /**
+     * Draws the arrows that lead to a step. A vote answers the request to prepare, a commit needs
+     * every vote, and a participant acts on the decision.
+     */
     private void messages(TransactionStepClaim stepClaim, List<Claim> story) {
         JournalEntry stepEntry = stepClaim.entry();
         for (TransactionStepClaim earlier : boxes.keySet()) {

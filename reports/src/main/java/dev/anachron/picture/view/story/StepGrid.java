@@ -13,7 +13,10 @@ import dev.anachron.picture.model.TextStyle;
 
 import java.util.List;
 
-/** Draws the rows of a {@link StepDiagram}, each no higher than its texts need. A wall is the line between columns that shows a partition. */
+/**
+ * Draws the rows of a {@link StepDiagram}, each no higher than its texts need. A wall is the line
+ * between columns that shows a partition.
+ */
 final class StepGrid {
     private static final TextStyle BAND = TextStyle.plain(14, false);
     private static final TextStyle LEGEND = TextStyle.muted(13);

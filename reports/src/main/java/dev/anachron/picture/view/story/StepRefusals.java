@@ -11,9 +11,15 @@ import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Comparator;
 import java.util.List;
 
-/** Finds out from the trace why a script's step was refused or kept waiting, and whether a leader really acted as one for it. */
+/**
+ * Finds out from the trace why a script's step was refused or kept waiting, and whether a leader
+ * really acted as one for it.
+ */
 record StepRefusals(Dossier run) {
-    /** Why a step did not succeed, in the words of the first node that kept it waiting or refused it. */
+    /**
+     * Why a step did not succeed, in the words of the first node that kept it waiting or refused
+     * it.
+     */
     String reason(Operation step) {
         if (step.ok()) {
             return "";
@@ -34,7 +40,10 @@ record StepRefusals(Dossier run) {
                 .orElse("");
     }
 
-    /** A leader that tells clients that it knows no leader does not act as one. Its reply to this step counts, or else its latest. */
+    /**
+     * A leader that tells clients that it knows no leader does not act as one. Its reply to this
+     * step counts, or else its latest.
+     */
     boolean actsAsLeader(RoleSpan role, Operation step, long atNanos) {
         if (!role.leads()) {
             return false;
@@ -50,7 +59,9 @@ record StepRefusals(Dossier run) {
                         && atNanos <= sent.atNanos()
                         && sent.atNanos() <= step.returnedNanos())
                 .findFirst()
-                .or(() -> replies.stream().filter(sent -> sent.atNanos() <= atNanos).reduce((_, later) -> later))
+                .or(() -> replies.stream()
+                        .filter(sent -> sent.atNanos() <= atNanos)
+                        .reduce((_, later) -> later))
                 .filter(sent -> sent.message() instanceof Response.Redirect redirect
                         && redirect.leader() == null)
                 .isEmpty();

@@ -5,7 +5,8 @@ import dev.anachron.picture.model.Role;
 import java.util.List;
 
 /**
- * A row of a {@link StepDiagram}: a step with a cell per node, or a band without cells for a fault or a note.
+ * A row of a {@link StepDiagram}: a step with a cell per node, or a band without cells for a fault
+ * or a note.
  *
  * @param walls the columns before which a partition runs
  * @param values what the nodes hold, without the mark of a leader

@@ -22,9 +22,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Draws the same event in two variants, one that failed and one that avoids the failure (the cure): two outages, or two schedules of transactions. */
+/**
+ * Draws the same event in two variants, one that failed and one that avoids the failure (the cure):
+ * two outages, or two schedules of transactions.
+ */
 public sealed interface StoryPair {
-    /** Draws the failure, and then the cure. Rows are at most this high, but never lower than their texts need. */
+    /**
+     * Draws the failure, and then the cure. Rows are at most this high, but never lower than their
+     * texts need.
+     */
     List<Drawing> draw(double width, double maxRowHeight);
 
     /** The pair for two variants; empty if no comparable pictures of the same event exist. */
@@ -41,7 +47,9 @@ public sealed interface StoryPair {
                 .orElse(List.of());
     }
 
-    /** Two runs of the same transactions of a script. A workload's transactions differ between runs. */
+    /**
+     * Two runs of the same transactions of a script. A workload's transactions differ between runs.
+     */
     record Schedules(Rivals two, List<Claim> bad, List<Claim> good) implements StoryPair {
         private static Optional<StoryPair> of(Rivals two, List<Claim> bad) {
             if (OfferedLoad.hasWorkload(two.failure()) || OfferedLoad.hasWorkload(two.cure())) {

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Draws the steps of transactions in columns, and beside them the cycle of dependencies or waits that they form, if any. */
+/**
+ * Draws the steps of transactions in columns, and beside them the cycle of dependencies or waits
+ * that they form, if any.
+ */
 final class TransactionDiagram {
     private static final TextStyle HEAD = TextStyle.plain(16, true);
 
@@ -80,7 +83,9 @@ final class TransactionDiagram {
     }
 
     private Drawing drawing(String classes, double width, double height) {
-        String description = narrator.sentences(story).stream().map(Evidence::text).collect(Collectors.joining(" "));
+        String description = narrator.sentences(story).stream()
+                .map(Evidence::text)
+                .collect(Collectors.joining(" "));
         return canvas.drawing(new Style.Classes(classes), width, height + 2, "", description);
     }
 

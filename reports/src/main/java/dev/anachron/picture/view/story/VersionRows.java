@@ -32,10 +32,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the claims of a story into rows of a {@link VersionDiagram}: a caption, with cells for what replicas held or an arrow for a message. */
+/**
+ * Turns the claims of a story into rows of a {@link VersionDiagram}: a caption, with cells for what
+ * replicas held or an arrow for a message.
+ */
 final class VersionRows {
 
-    /** The colours for the write that the story follows, one that competes with it, and an older one. */
+    /**
+     * The colours for the write that the story follows, one that competes with it, and an older
+     * one.
+     */
     private static final Role FOLLOWED = Role.WRITE;
 
     private static final Role RIVAL = Role.THIRD;
@@ -345,7 +351,9 @@ final class VersionRows {
         return new Cell(held.node(), role, value(command, held.value()), note);
     }
 
-    /** The text of a value. For a larger set, the text only says whether it has the story's item. */
+    /**
+     * The text of a value. For a larger set, the text only says whether it has the story's item.
+     */
     private Line value(Command command, Value value) {
         Command change = story.first(EventClaim.Acknowledged.class)
                 .map(acknowledged -> acknowledged.operation().command())

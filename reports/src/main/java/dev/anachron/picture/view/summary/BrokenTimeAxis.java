@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Maps moments to x positions on a time axis that consists of separate panels and skips the time between them.
+ * Maps moments to x positions on a time axis that consists of separate panels and skips the time
+ * between them.
  *
  * @param panels the panels in the order of time
  * @param left the left edge of each

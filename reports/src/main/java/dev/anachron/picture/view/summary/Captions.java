@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Words the captions of the panels in a {@link LanePicture}, such as "c1 reads 7 from n2", and short forms of values and changes. */
+/**
+ * Words the captions of the panels in a {@link LanePicture}, such as "c1 reads 7 from n2", and
+ * short forms of values and changes.
+ */
 record Captions(KeyEvents keyEvents) {
     private static final int LONGEST_VALUE = 14;
     private static final int LONGEST_TEXT = 40;
@@ -65,7 +68,9 @@ record Captions(KeyEvents keyEvents) {
         return changed && !server(call).isEmpty() ? " at " + server(call) : "";
     }
 
-    /** The node that answered; empty if none did, or if the client compared the results of several. */
+    /**
+     * The node that answered; empty if none did, or if the client compared the results of several.
+     */
     private String server(DrawnOperation call) {
         long senders = keyEvents.messages().results(call).stream()
                 .map(Arrow::from)
@@ -100,7 +105,9 @@ record Captions(KeyEvents keyEvents) {
                 : who + " asks to " + call.command().function() + " " + object(call);
     }
 
-    /** What a transaction read and wrote, {@code sees x=1 y=1, writes y=0}, and the same shorter. */
+    /**
+     * What a transaction read and wrote, {@code sees x=1 y=1, writes y=0}, and the same shorter.
+     */
     static List<String> seen(DrawnOperation call) {
         List<Action> actions =
                 call.operation().value() instanceof Value.Actions done ? done.actions() : List.of();
@@ -140,7 +147,10 @@ record Captions(KeyEvents keyEvents) {
         return (ofOtherKey ? call.key() + "=" : "") + brief(call.argument());
     }
 
-    /** The caption for a lost write if the moment of its loss is unknown. The words for the error complete it. */
+    /**
+     * The caption for a lost write if the moment of its loss is unknown. The words for the error
+     * complete it.
+     */
     String lost(DrawnOperation call) {
         String what = call.adds()
                 ? "addition"

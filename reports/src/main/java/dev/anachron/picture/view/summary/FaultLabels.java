@@ -72,7 +72,10 @@ final class FaultLabels {
                         : to + " does not hear " + from);
     }
 
-    /** Whether a fault cuts only one direction: no party that it keeps from sending is kept from receiving. */
+    /**
+     * Whether a fault cuts only one direction: no party that it keeps from sending is kept from
+     * receiving.
+     */
     boolean isOneWay(Film.Fault fault) {
         return linksByFault.getOrDefault(fault, List.of()).stream()
                 .anyMatch(grip -> Collections.disjoint(

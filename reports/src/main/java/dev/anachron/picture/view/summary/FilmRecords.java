@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads a run's {@link Film}, which stores columns of numbers, as objects for pictures: operations, faults, stops,
- * leaderships and the values that nodes held. Nodes and clients (parties) are identified by their index in the film.
+ * Reads a run's {@link Film}, which stores columns of numbers, as objects for pictures: operations,
+ * faults, stops, leaderships and the values that nodes held. Nodes and clients (parties) are
+ * identified by their index in the film.
  */
 final class FilmRecords {
     /** Stands for no party or no operation. */
@@ -103,7 +104,10 @@ final class FilmRecords {
             return ok() && command().answers() ? operation.value().text() : "";
         }
 
-        /** The number that a lock's holder gets, or shows the storage; {@link Command.Write#NO_TOKEN} for none. */
+        /**
+         * The number that a lock's holder gets, or shows the storage;
+         * {@link Command.Write#NO_TOKEN} for none.
+         */
         long token() {
             if (operation.value() instanceof Value.Grant grant) {
                 return grant.token();
@@ -153,7 +157,10 @@ final class FilmRecords {
         return film.tenures().stream().filter(tenure -> tenure.party() == party).toList();
     }
 
-    /** The faults as pictures show them. A garbage collector becomes its pauses, unless they are too many to tell apart. */
+    /**
+     * The faults as pictures show them. A garbage collector becomes its pauses, unless they are too
+     * many to tell apart.
+     */
     List<Film.Fault> faults() {
         List<Film.Fault> faults = new ArrayList<>();
         for (int row = 0; row < film.faults().size(); row++) {
@@ -186,7 +193,9 @@ final class FilmRecords {
                 collector.number());
     }
 
-    /** The operations of some clients in the whole run, of which a long film has only an excerpt. */
+    /**
+     * The operations of some clients in the whole run, of which a long film has only an excerpt.
+     */
     List<DrawnOperation> allOf(Collection<String> clients) {
         return recording.history().operations().stream()
                 .filter(operation -> clients.contains(operation.client().owner().name()))

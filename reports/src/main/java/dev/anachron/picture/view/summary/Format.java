@@ -9,7 +9,10 @@ import dev.anachron.player.Film;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The sizes of a picture: its width, the distance of lanes, half the height of a bar, and the gap between panels. */
+/**
+ * The sizes of a picture: its width, the distance of lanes, half the height of a bar, and the gap
+ * between panels.
+ */
 record Format(double width, double step, double half, double gap) {
     static final Format WIDE = new Format(1270, 47, 12, 26);
 
@@ -21,7 +24,9 @@ record Format(double width, double step, double half, double gap) {
     }
 
     Drawing drawing(Canvas canvas, double height, List<Caption> captions) {
-        String description = captions.stream().map(caption -> (caption.text() + " " + caption.wrong()).strip()).collect(Collectors.joining("; "));
+        String description = captions.stream()
+                .map(caption -> (caption.text() + " " + caption.wrong()).strip())
+                .collect(Collectors.joining("; "));
         return canvas.drawing(
                 narrow() ? Styles.NARROW : Styles.WIDE, width, height, "", description);
     }

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Selects what a {@link LanePicture} shows of a story: its claims, and the operations and messages that they name, cut
- * to what fits.
+ * Selects what a {@link LanePicture} shows of a story: its claims, and the operations and messages
+ * that they name, cut to what fits.
  *
  * @param calls the operations, in the order of time
  */
@@ -38,13 +38,17 @@ record KeyEvents(
     /** A run with at most this many operations can show them all. */
     private static final int FEW_OPERATIONS = 6;
 
-    /** With more operations than this, only the deciding ones are kept, without testing whether all would fit. */
+    /**
+     * With more operations than this, only the deciding ones are kept, without testing whether all
+     * would fit.
+     */
     private static final int MAX_OPERATIONS_TO_TRY = 48;
 
     static KeyEvents of(
             FilmRecords records, Trace trace, PictureSubject subject, List<Claim> story) {
-        List<Claim> claims =
-                story.stream().filter(claim -> !subject.isTypical() && !claim.isBesideStory()).toList();
+        List<Claim> claims = story.stream()
+                .filter(claim -> !subject.isTypical() && !claim.isBesideStory())
+                .toList();
         Set<DrawnOperation> calls = new LinkedHashSet<>(records.calls(subject));
         claims.stream()
                 .flatMap(claim -> operations(records, claim))
@@ -68,15 +72,19 @@ record KeyEvents(
         MessageCauses messages = new MessageCauses(records, trace, untilNanos + Moment.LONG_NANOS);
         facts.forEach(fact -> messages.operation(fact).ifPresent(named::add));
         calls.addAll(named);
-        List<DrawnOperation> inOrder =
-                calls.stream().sorted(Comparator.comparingLong(DrawnOperation::invokedNanos)).toList();
+        List<DrawnOperation> inOrder = calls.stream()
+                .sorted(Comparator.comparingLong(DrawnOperation::invokedNanos))
+                .toList();
         KeyEvents all = new KeyEvents(records, subject, claims, inOrder, messages);
         boolean fits = calls.size() <= Panels.AT_MOST
                 || (calls.size() <= MAX_OPERATIONS_TO_TRY && Panels.fit(all));
         return fits ? all : new KeyEvents(records, subject, claims, all.deciding(named), messages);
     }
 
-    /** The operations of the error or the question, then those that the story's claims name, then the last ones. */
+    /**
+     * The operations of the error or the question, then those that the story's claims name, then
+     * the last ones.
+     */
     private List<DrawnOperation> deciding(Set<DrawnOperation> named) {
         List<DrawnOperation> kept = calls.stream()
                 .sorted(Comparator.comparing(subject::isAbout)
@@ -108,7 +116,10 @@ record KeyEvents(
         };
     }
 
-    /** The fact of a claim that tells of an operation from the side of its node, such as the grant of a lock. */
+    /**
+     * The fact of a claim that tells of an operation from the side of its node, such as the grant
+     * of a lock.
+     */
     private static Optional<Noted> fact(Claim claim) {
         if (claim instanceof EventClaim.Holder holder) {
             return Optional.of(holder.noted());
@@ -169,7 +180,10 @@ record KeyEvents(
         return missed().map(DrawnOperation::argument).orElse("");
     }
 
-    /** The value of an object in short. Of a set, only the item of the story matters: {@code 601} or {@code no 601}. */
+    /**
+     * The value of an object in short. Of a set, only the item of the story matters: {@code 601} or
+     * {@code no 601}.
+     */
     String item(FilmRecords.Held held) {
         return calls.stream()
                 .filter(subject::isAbout)
@@ -184,7 +198,9 @@ record KeyEvents(
 
     /** The object of the story; empty for none. */
     String key() {
-        return wrong().or(() -> calls.stream().filter(operation -> !operation.key().isEmpty()).findFirst())
+        return wrong().or(() -> calls.stream()
+                        .filter(operation -> !operation.key().isEmpty())
+                        .findFirst())
                 .map(DrawnOperation::key)
                 .orElse("");
     }

@@ -17,8 +17,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the parties of a {@link LanePicture} and the y of their lanes. On top are the client with the wrong answer
- * and the node that it asked. Below them, beyond a partition if there is one, are those that had the newer value.
+ * Chooses the parties of a {@link LanePicture} and the y of their lanes. On top are the client with
+ * the wrong answer and the node that it asked. Below them, beyond a partition if there is one, are
+ * those that had the newer value.
  *
  * @param cutY the position of the cut; NaN for none
  * @param cuts the faults that cut the network there

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Draws the messages of a story as labelled arrows between the lanes of a {@link LanePicture}, and records which parties they touch. */
+/**
+ * Draws the messages of a story as labelled arrows between the lanes of a {@link LanePicture}, and
+ * records which parties they touch.
+ */
 final class MessageArrows {
 
     /** More messages between nodes would be unreadable. */
@@ -62,7 +65,10 @@ final class MessageArrows {
         this.narrow = narrow;
     }
 
-    /** Draws the messages that the story names, then those of its clients, and then others while there is room. */
+    /**
+     * Draws the messages that the story names, then those of its clients, and then others while
+     * there is room.
+     */
     void draw() {
         Map<Arrow, DrawnOperation> ofClients = new LinkedHashMap<>();
         List<Arrow> others = new ArrayList<>(nodeMoments.causes);
@@ -162,7 +168,10 @@ final class MessageArrows {
         return line;
     }
 
-    /** A message that is lost, or still under way after the last panel, ends before its receiver's lane. */
+    /**
+     * A message that is lost, or still under way after the last panel, ends before its receiver's
+     * lane.
+     */
     private Segment line(Arrow message) {
         int from = messages.from(message);
         int to = messages.to(message);

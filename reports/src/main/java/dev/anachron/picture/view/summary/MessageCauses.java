@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the messages that belong to an operation or a claim by following causes in the trace. An input is the number of
- * an event that a node handled, such as a delivery or a timer.
+ * Finds the messages that belong to an operation or a claim by following causes in the trace. An
+ * input is the number of an event that a node handled, such as a delivery or a timer.
  */
 final class MessageCauses {
     /** The most causes to follow back, since periodic timers make chains as long as the run. */
@@ -109,7 +109,10 @@ final class MessageCauses {
         return delivery(log.completions.getOrDefault(call.id(), TraceEvent.NO_INPUT));
     }
 
-    /** The results that the client of an operation got until it accepted one. A client of PBFT compares several. */
+    /**
+     * The results that the client of an operation got until it accepted one. A client of PBFT
+     * compares several.
+     */
     List<Arrow> results(DrawnOperation call) {
         return answer(call).stream()
                 .flatMap(last -> log.sentBetween(call.invokedNanos(), call.returnedNanos())
@@ -122,7 +125,10 @@ final class MessageCauses {
                 .toList();
     }
 
-    /** The messages that a client sent for an operation, without others, such as those of its session. */
+    /**
+     * The messages that a client sent for an operation, without others, such as those of its
+     * session.
+     */
     List<Arrow> requests(DrawnOperation call) {
         List<Arrow> all = log.sentBetween(call.invokedNanos(), call.returnedNanos() - 1)
                 .filter(arrow -> call.uses(arrow.sent().from()))
@@ -152,7 +158,10 @@ final class MessageCauses {
         return chain;
     }
 
-    /** The request that led to the answer. If that waited for a batch, only the attempt that the answer names shows it. */
+    /**
+     * The request that led to the answer. If that waited for a batch, only the attempt that the
+     * answer names shows it.
+     */
     Optional<Arrow> lastAttempt(DrawnOperation call) {
         return answer(call)
                 .flatMap(answer -> requests(call).stream()
@@ -167,7 +176,10 @@ final class MessageCauses {
                         .findFirst());
     }
 
-    /** The messages that led to the end of an operation, and those that its requests led to until then. */
+    /**
+     * The messages that led to the end of an operation, and those that its requests led to until
+     * then.
+     */
     List<Arrow> belongingTo(DrawnOperation call) {
         long untilNanos = answer(call).map(Arrow::sentNanos).orElse(call.returnedNanos());
         List<Arrow> effects = new ArrayList<>(requests(call));
@@ -191,7 +203,10 @@ final class MessageCauses {
                 .toList();
     }
 
-    /** The message that a node handled, and if that is a reply, the node's question to all and the replies until then. */
+    /**
+     * The message that a node handled, and if that is a reply, the node's question to all and the
+     * replies until then.
+     */
     List<Arrow> roundBefore(int input) {
         Arrow last = log.handledAs(input);
         if (last == null) {
@@ -203,7 +218,10 @@ final class MessageCauses {
                 .orElse(List.of(last));
     }
 
-    /** A cause names only the reply that completed a quorum. This adds the rest of each broadcast, with its replies. */
+    /**
+     * A cause names only the reply that completed a quorum. This adds the rest of each broadcast,
+     * with its replies.
+     */
     private List<Arrow> rounds(List<Arrow> chain, long untilNanos) {
         Set<Arrow> all = new LinkedHashSet<>(chain);
         for (Arrow link : chain) {

@@ -12,10 +12,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A node that answered although it lacked a write, or had not applied it. It words that for the node's bar: "lacks 7".
+ * A node that answered although it lacked a write, or had not applied it. It words that for the
+ * node's bar: "lacks 7".
  *
  * @param logged whether its log had the change, which it had not executed
- * @param appendedNanos when the change came into its log afterwards; {@link SimTime#NEVER} if it did not
+ * @param appendedNanos when the change came into its log afterwards; {@link SimTime#NEVER} if it
+ *     did not
  */
 record MissingCopy(int party, Change change, long atNanos, boolean logged, long appendedNanos) {
     static List<MissingCopy> of(KeyEvents keyEvents) {
@@ -53,7 +55,10 @@ record MissingCopy(int party, Change change, long atNanos, boolean logged, long 
                 : nanos <= atNanos && atNanos - nanos <= Moment.LONG_NANOS;
     }
 
-    /** Where a cache took its answer from, or else {@code 7 comes 16 ms later}; empty if neither is known. */
+    /**
+     * Where a cache took its answer from, or else {@code 7 comes 16 ms later}; empty if neither is
+     * known.
+     */
     String note(KeyEvents keyEvents) {
         String name = Captions.name(change);
         return source(keyEvents)

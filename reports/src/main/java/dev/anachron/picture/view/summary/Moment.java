@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A short stretch of a run with its caption, from which {@link Panels} makes a panel. Times are in nanoseconds.
+ * A short stretch of a run with its caption, from which {@link Panels} makes a panel. Times are in
+ * nanoseconds.
  *
  * @param place the end of the caption, such as {@code " at n1"}; often empty
  * @param cry the words that name its error, such as "old!"; empty for none
@@ -46,7 +47,9 @@ record Moment(
         return new Moment(from, to, weight, caption, end, cry, who);
     }
 
-    /** The caption or, for transactions, only their clients, since the picture shows their values. */
+    /**
+     * The caption or, for transactions, only their clients, since the picture shows their values.
+     */
     String title() {
         return who.isEmpty()
                 ? caption
@@ -57,7 +60,10 @@ record Moment(
         return who.size() > 1 ? " at the same time" : place;
     }
 
-    /** Joins two moments in one panel, with the caption of the error, or else of the more important one. */
+    /**
+     * Joins two moments in one panel, with the caption of the error, or else of the more important
+     * one.
+     */
     Moment with(Moment other) {
         Moment heavier = weight.compareTo(other.weight) >= 0 ? this : other;
         Moment captioned =

@@ -81,7 +81,9 @@ record NamedMessages(KeyEvents keyEvents) {
         return keyEvents.messages().delivery(delivered.number()).stream();
     }
 
-    /** The first of a claim's messages that went to this receiver. A picture shows only that one. */
+    /**
+     * The first of a claim's messages that went to this receiver. A picture shows only that one.
+     */
     private Optional<Arrow> firstTo(Path.Messages some, NodeId receiver) {
         boolean lost = List.of(Path.End.LOST, Path.End.RECEIVER_DOWN, Path.End.QUEUE_FULL)
                 .contains(some.end());
@@ -93,7 +95,9 @@ record NamedMessages(KeyEvents keyEvents) {
                 .findFirst();
     }
 
-    /** Whether the message is a copy of a change that another message had brought to its receiver. */
+    /**
+     * Whether the message is a copy of a change that another message had brought to its receiver.
+     */
     boolean isRepeatedCopy(Arrow message) {
         return keyEvents
                 .claims(ReplicationClaim.Made.class)
@@ -119,7 +123,10 @@ record NamedMessages(KeyEvents keyEvents) {
                 .orElse(Captions.brief(message.message().type()));
     }
 
-    /** Whether the message carries the change. Heartbeats mention its version, too, so a copy also has its value, or is the leader's first mention to that node. */
+    /**
+     * Whether the message carries the change. Heartbeats mention its version, too, so a copy also
+     * has its value, or is the leader's first mention to that node.
+     */
     private boolean isCopy(Arrow message, ReplicationClaim.Made made) {
         Predicate<Arrow> mentionsVersion = arrow ->
                 DescriptionSearch.saysVersion(arrow.message(), made.change().version());

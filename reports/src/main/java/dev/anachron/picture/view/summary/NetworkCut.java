@@ -15,13 +15,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds the partition that a {@link LanePicture} draws as a line between its lanes, and the parties below that line.
+ * Finds the partition that a {@link LanePicture} draws as a line between its lanes, and the parties
+ * below that line.
  *
  * @param beyond the parties below the line; empty if there is no line
  * @param faults all faults that cut the network there
  */
 record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
-    /** The cut in which a message of the story was lost, or else the one at the time of its error. */
+    /**
+     * The cut in which a message of the story was lost, or else the one at the time of its error.
+     */
     static NetworkCut of(KeyEvents keyEvents, NodeMoments ofNodes, List<Integer> parties) {
         Film film = keyEvents.records().film();
         Map<Film.Fault, Set<Integer>> sides = new LinkedHashMap<>();
@@ -44,15 +47,22 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
                 .filter(side -> !side.isEmpty())
                 .findFirst()
                 .map(side -> new NetworkCut(
-                        side, sides.keySet().stream().filter(fault -> side.equals(sides.get(fault))).toList()))
+                        side,
+                        sides.keySet().stream()
+                                .filter(fault -> side.equals(sides.get(fault)))
+                                .toList()))
                 .orElse(new NetworkCut(Set.of(), List.of()));
     }
 
-    /** The parties below a fault's line. Empty if a node reaches both sides or a client's side is unknown, since a line would then mislead. */
+    /**
+     * The parties below a fault's line. Empty if a node reaches both sides or a client's side is
+     * unknown, since a line would then mislead.
+     */
     private static Set<Integer> beyond(
             KeyEvents keyEvents, NodeStates.Grip grip, List<Integer> parties) {
         FilmRecords records = keyEvents.records();
-        List<Integer> nodes = parties.stream().filter(party -> !records.isClient(party)).toList();
+        List<Integer> nodes =
+                parties.stream().filter(party -> !records.isClient(party)).toList();
         if (nodes.isEmpty()) {
             return Set.of();
         }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Turns a claim into a captioned action of one node or client, such as "connects to n2", which gets a panel in the
- * picture.
+ * Turns a claim into a captioned action of one node or client, such as "connects to n2", which gets
+ * a panel in the picture.
  *
  * @param cause the input that it was handling, if the claim names it
  * @param does the caption after its name

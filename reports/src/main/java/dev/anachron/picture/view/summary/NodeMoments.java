@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Collects the {@link Moment}s at which nodes act in a story (elections, losses, crashes, delayed messages), with their messages and parties. */
+/**
+ * Collects the {@link Moment}s at which nodes act in a story (elections, losses, crashes, delayed
+ * messages), with their messages and parties.
+ */
 final class NodeMoments {
     final List<Moment> moments = new ArrayList<>();
     final List<Named> named = new ArrayList<>();
@@ -98,12 +101,17 @@ final class NodeMoments {
         }
     }
 
-    /** The verb for taking the lead. A primary "becomes" leader, since it may not have been elected. */
+    /**
+     * The verb for taking the lead. A primary "becomes" leader, since it may not have been elected.
+     */
     static String beginsToLead(Fact.Role role) {
         return role.role().equals("primary") ? "becomes" : "is elected";
     }
 
-    /** Whether an election is worth a panel. One before the first operation is only if an earlier leader still goes on. */
+    /**
+     * Whether an election is worth a panel. One before the first operation is only if an earlier
+     * leader still goes on.
+     */
     private boolean changesLeader(long atNanos) {
         long firstNanos =
                 keyEvents.calls().isEmpty() ? 0 : keyEvents.calls().getFirst().invokedNanos();

@@ -56,7 +56,10 @@ public final class Paints {
 
     private Paints() {}
 
-    /** The drawing with paints only. Marks of unknown classes, which a stored page may have, are left out. */
+    /**
+     * The drawing with paints only. Marks of unknown classes, which a stored page may have, are
+     * left out.
+     */
     public static Drawing of(Drawing drawing) {
         Paints painted = new Paints();
         Mark.simple(drawing.marks()).forEach(painted::add);
@@ -86,7 +89,11 @@ public final class Paints {
     private static Mark.Simple outline(Mark.Lines mark) {
         if (mark.style().equals(Styles.FAULT_STRIPES)) {
             return new Mark.Polyline(
-                    mark.style(), mark.lines().stream().flatMap(line -> stripes(line).stream()).toList(), true);
+                    mark.style(),
+                    mark.lines().stream()
+                            .flatMap(line -> stripes(line).stream())
+                            .toList(),
+                    true);
         }
         double height = BAND_HEIGHTS.getOrDefault(mark.style(), 0.0);
         List<Box> bands = mark.lines().stream()

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Chooses the few {@link Panel}s of a {@link LanePicture}. It makes moments of the story's operations, adds those of
- * the nodes, merges close ones, and drops the least important until they fit.
+ * Chooses the few {@link Panel}s of a {@link LanePicture}. It makes moments of the story's
+ * operations, adds those of the nodes, merges close ones, and drops the least important until they
+ * fit.
  */
 final class Panels {
     static final int AT_MOST = 4;
@@ -95,7 +96,10 @@ final class Panels {
         return moments.get(after + 1).from() - moments.get(after).to();
     }
 
-    /** The panel for a moment, with margins that end halfway to the next one, so that no event is shown twice. */
+    /**
+     * The panel for a moment, with margins that end halfway to the next one, so that no event is
+     * shown twice.
+     */
     private static Panel panel(List<Moment> moments, int index, long endNanos) {
         Moment moment = moments.get(index);
         long length = moment.to() - moment.from();
@@ -180,7 +184,10 @@ final class Panels {
         return retry.isPresent() && !inStory ? List.of(end) : List.of(start, end);
     }
 
-    /** Whether an operation's messages travel for most of its time, and the story has no other step meanwhile. */
+    /**
+     * Whether an operation's messages travel for most of its time, and the story has no other step
+     * meanwhile.
+     */
     private static boolean isOnlyDistant(
             KeyEvents keyEvents, DrawnOperation call, List<Moment> nodeMoments) {
         long travelNanos = keyEvents.messages().chain(call).stream()

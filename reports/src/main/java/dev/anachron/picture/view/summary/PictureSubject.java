@@ -7,13 +7,13 @@ import dev.anachron.explain.CoordinationClaim;
 import java.util.List;
 
 /**
- * What the picture of a run is about: a wrong operation and the one that it missed, wrong actions of nodes, or a
- * typical operation.
+ * What the picture of a run is about: a wrong operation and the one that it missed, wrong actions
+ * of nodes, or a typical operation.
  *
  * @param kind the kind of error
  * @param wrong the number of the wrong operation; -1 for none
- * @param missed the number of the operation that it did not see; without an error, that of the operation to show; -1
- *     for none
+ * @param missed the number of the operation that it did not see; without an error, that of the
+ *     operation to show; -1 for none
  * @param sinceNanos the beginning of the error; earlier events appear only in the strip
  * @param extent the number of errors in words, if they are counted: {@code 3 lost writes}
  * @param feats the error as actions of nodes, if it does not concern an operation
@@ -49,7 +49,10 @@ public record PictureSubject(
         return call.id() == wrong || call.id() == missed;
     }
 
-    /** This subject, or that of a read from a client's outdated copy if the story has one. Only the story knows which write the copy lacked. */
+    /**
+     * This subject, or that of a read from a client's outdated copy if the story has one. Only the
+     * story knows which write the copy lacked.
+     */
     PictureSubject toldBy(List<Claim> story) {
         for (Claim claim : story) {
             if (claim instanceof CoordinationClaim.OldCopy old) {
@@ -75,7 +78,10 @@ public record PictureSubject(
         NOTHING("", "", ""),
         /** A read returned a value that had been replaced. */
         OLD("old!", "stale read", "stale reads"),
-        /** A read returned a value older than an earlier read did, though neither value was certainly replaced. */
+        /**
+         * A read returned a value older than an earlier read did, though neither value was
+         * certainly replaced.
+         */
         BACK("went back!", "answer older than before", "answers older than before"),
         /** A read returned several values, where a single copy would have one. */
         SEVERAL("several values!", "answer with several values", "answers with several values"),

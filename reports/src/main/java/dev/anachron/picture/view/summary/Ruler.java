@@ -26,7 +26,10 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
     /** The greatest distance of a name from its fault. */
     private static final double NAME_REACH = 320;
 
-    /** With more faults than this, a label must not stand above a fault of another type, which it would seem to name. */
+    /**
+     * With more faults than this, a label must not stand above a fault of another type, which it
+     * would seem to name.
+     */
     private static final int FEW_FAULTS = 2;
 
     private static final String GAP = "\u00a0\u00a0";
@@ -61,7 +64,10 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
         canvas.line(Styles.FAULT_STRIPES, line);
     }
 
-    /** Draws faults above everything else, with as many names as there is space for. The first faults get that space first. */
+    /**
+     * Draws faults above everything else, with as many names as there is space for. The first
+     * faults get that space first.
+     */
     void drawFaults(List<Film.Fault> faults) {
         BitSet upperRowPixels = new BitSet();
         BitSet faultPixels = new BitSet();

@@ -35,8 +35,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws what lies on the lanes of a {@link LanePicture} within each panel: bars with text for values, leaderships,
- * locks and transactions, stripes for stops and partitions, and notes on failed requests.
+ * Draws what lies on the lanes of a {@link LanePicture} within each panel: bars with text for
+ * values, leaderships, locks and transactions, stripes for stops and partitions, and notes on
+ * failed requests.
  */
 final class StateBars {
 
@@ -129,7 +130,9 @@ final class StateBars {
         return covered.keySet();
     }
 
-    /** How far from the middle of a lane an arrow ends: at the edge of a bar, or else on the line. */
+    /**
+     * How far from the middle of a lane an arrow ends: at the edge of a bar, or else on the line.
+     */
     double edge(int party, double x) {
         return covered.getOrDefault(party, List.of()).stream()
                         .anyMatch(bar -> bar.x() - 1 <= x && x <= bar.x() + bar.width() + 1)
@@ -289,7 +292,10 @@ final class StateBars {
         return changeNanos;
     }
 
-    /** Whether the picture has a read and a write, and none of its operations shows where this value comes from. */
+    /**
+     * Whether the picture has a read and a write, and none of its operations shows where this value
+     * comes from.
+     */
     private boolean isUnexplained(String value) {
         List<DrawnOperation> calls = keyEvents.calls();
         return calls.stream()
@@ -314,8 +320,9 @@ final class StateBars {
         if (feat != null) {
             return new State(Standing.HAS, feat.decided(), /* lock= */ false, feat, "");
         }
-        Optional<Held> now =
-                held.stream().filter(holding -> holding.fromNanos() <= at && holding.toNanos() > at).findFirst();
+        Optional<Held> now = held.stream()
+                .filter(holding -> holding.fromNanos() <= at && holding.toNanos() > at)
+                .findFirst();
         String value = now.map(keyEvents::item).orElse("");
         // In a story about clients that compete for a lock, the service's own leader would be taken
         // for its holder.
@@ -361,7 +368,10 @@ final class StateBars {
         return missing.stream().filter(copy -> copy.party() == party).findFirst();
     }
 
-    /** Whether a node's value is worth showing. If there are leaders, only that of a node which served a drawn request is, since followers always lag. */
+    /**
+     * Whether a node's value is worth showing. If there are leaders, only that of a node which
+     * served a drawn request is, since followers always lag.
+     */
     private boolean wasAsked(int party, long atNanos) {
         int panel = axis.panel(atNanos);
         return records.film().reigns().isEmpty()
@@ -378,8 +388,9 @@ final class StateBars {
 
     /** Whether a client has a lock, or goes on as if it had. */
     private Standing lockStanding(int party, long atNanos) {
-        List<Film.Tenure> past =
-                records.tenures(party).stream().filter(tenure -> tenure.fromNanos() <= atNanos).toList();
+        List<Film.Tenure> past = records.tenures(party).stream()
+                .filter(tenure -> tenure.fromNanos() <= atNanos)
+                .toList();
         if (past.isEmpty()) {
             return Standing.NONE;
         }
@@ -404,7 +415,9 @@ final class StateBars {
         return stop.fromNanos() < toNanos && stop.toNanos() > fromNanos;
     }
 
-    /** Why a node could not give the newer value; empty except for the bar from which it answered. */
+    /**
+     * Why a node could not give the newer value; empty except for the bar from which it answered.
+     */
     private String whyMissing(int party, long fromNanos, long toNanos) {
         return missing(party)
                 .filter(copy -> fromNanos < copy.atNanos() && copy.atNanos() <= toNanos)

@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Draws the whole run as one strip over time: the faults, and below them a tick for each answer to some clients, with the wrong ones marked. */
+/**
+ * Draws the whole run as one strip over time: the faults, and below them a tick for each answer to
+ * some clients, with the wrong ones marked.
+ */
 final class Strip {
 
     private static final double ANSWERS_HEIGHT = 18;
@@ -57,7 +60,10 @@ final class Strip {
         this.clients = clients();
     }
 
-    /** The clients with wrong answers; if there are none, the client of the first operation in the story. */
+    /**
+     * The clients with wrong answers; if there are none, the client of the first operation in the
+     * story.
+     */
     private List<String> clients() {
         List<String> wronged = Stream.concat(
                         records.call(subject.wrong()).stream(),
@@ -97,7 +103,10 @@ final class Strip {
         return ANSWERS_TOP + ANSWERS_HEIGHT;
     }
 
-    /** Draws the strip. The story's faults are labelled first, since there may be no room for all names. */
+    /**
+     * Draws the strip. The story's faults are labelled first, since there may be no room for all
+     * names.
+     */
     void draw(Predicate<Film.Fault> isInStory, Interval window) {
         // Stale reads are counted in the measuring window, and other errors in the whole run.
         Interval counted = subject.kind() == PictureSubject.Kind.OLD
@@ -107,7 +116,9 @@ final class Strip {
                 ? window
                 : WHOLE_RUN;
         String key = counted.equals(WHOLE_RUN) ? "each tick is an answer" : "only measured answers";
-        ruler.drawFaults(records.faults().stream().sorted(Comparator.comparing(fault -> !isInStory.test(fault))).toList());
+        ruler.drawFaults(records.faults().stream()
+                .sorted(Comparator.comparing(fault -> !isInStory.test(fault)))
+                .toList());
         drawAnswers(bottom(), counted);
         ruler.drawAxis(bottom() + 14);
         if (right > 500) {
@@ -127,8 +138,9 @@ final class Strip {
         List<DrawnOperation> ofClients = records.allOf(Set.copyOf(clients)).stream()
                 .filter(operation -> counted.contains(Math.max(0, operation.invokedNanos())))
                 .toList();
-        List<DrawnOperation> good =
-                ofClients.stream().filter(operation -> operation.ok() && !isWrong(operation)).toList();
+        List<DrawnOperation> good = ofClients.stream()
+                .filter(operation -> operation.ok() && !isWrong(operation))
+                .toList();
         ruler.drawMarks(Styles.ANSWERS, good, bottom - ANSWERS_HEIGHT / 4);
         List<DrawnOperation> wrong = ofClients.stream().filter(this::isWrong).toList();
         ruler.drawMarks(Styles.WRONG, wrong, bottom - ANSWERS_HEIGHT / 2);
@@ -155,7 +167,10 @@ final class Strip {
         }
     }
 
-    /** Writes the number of wrong answers as a legend. On the time axis it would look like a burst of them. */
+    /**
+     * Writes the number of wrong answers as a legend. On the time axis it would look like a burst
+     * of them.
+     */
     private void drawCount(List<DrawnOperation> wrong, double bottom) {
         if (subject.kind() == PictureSubject.Kind.WAITED) {
             wrong.forEach(operation -> drawWait(operation, bottom));

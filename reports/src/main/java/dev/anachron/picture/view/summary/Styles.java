@@ -54,6 +54,9 @@ final class Styles {
 
     /** The first of these texts that fits into a bar in bold letters; empty if none does. */
     static String fitting(List<String> texts, double width) {
-        return texts.stream().filter(text -> BOLD.width(text) + 8 < width).findFirst().orElse("");
+        return texts.stream()
+                .filter(text -> BOLD.width(text) + 8 < width)
+                .findFirst()
+                .orElse("");
     }
 }

@@ -1,4 +1,7 @@
-/** The picture on top of a page: the whole run in one strip, and the few moments that decide it, enlarged. */
+/**
+ * The picture on top of a page: the whole run in one strip, and the few moments that decide it,
+ * enlarged.
+ */
 @NullMarked
 package dev.anachron.picture.view.summary;
 

@@ -32,8 +32,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Builds one figure from the estimates of a sweep, in one of three forms: a quantity against the varied setting, one
- * quantity against another, or a row per cell (a combination of settings) if no number was varied.
+ * Builds one figure from the estimates of a sweep, in one of three forms: a quantity against the
+ * varied setting, one quantity against another, or a row per cell (a combination of settings) if no
+ * number was varied.
  */
 final class CurveChart {
     /** With more points, only the last one of each line names its setting. */
@@ -51,7 +52,10 @@ final class CurveChart {
         this.lines = lines;
     }
 
-    /** Lines of a quantity against a setting, with bands for confidence intervals. {@code compared} has the estimates of all charts with this scale. */
+    /**
+     * Lines of a quantity against a setting, with bands for confidence intervals. {@code compared}
+     * has the estimates of all charts with this scale.
+     */
     Figure against(Factor factor, Quantity quantity, List<Estimate> compared) {
         Axis.Numbers y = SweepAxes.against(factor, quantity, compared);
         addLines(y, estimate -> factor.number(estimate.cell()), _ -> "");
@@ -129,7 +133,10 @@ final class CurveChart {
         }
     }
 
-    /** A row for each cell, with a mark for each client's curve. A single curve has its values beside the plot. */
+    /**
+     * A row for each cell, with a mark for each client's curve. A single curve has its values
+     * beside the plot.
+     */
     Figure rows(List<Curve> curves, Axis.Numbers x) {
         List<String> rows = List.copyOf(lines.keySet());
         boolean single = curves.size() == 1;

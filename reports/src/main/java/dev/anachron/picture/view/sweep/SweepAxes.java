@@ -15,14 +15,19 @@ import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Makes the axes of a sweep's charts, for a varied setting (a factor) or for results: range, label, and linear or log scale. It also places values. */
+/**
+ * Makes the axes of a sweep's charts, for a varied setting (a factor) or for results: range, label,
+ * and linear or log scale. It also places values.
+ */
 final class SweepAxes {
     private static final double MARGIN = 0.06;
     private static final int TICKS_AT_MOST = 12;
     /** From this ratio on, the smaller results would lie flat on a linear axis. */
     private static final double WIDE_RATIO = 75;
 
-    /** A factor needs at least this ratio of its greatest to its least value for a logarithmic axis. */
+    /**
+     * A factor needs at least this ratio of its greatest to its least value for a logarithmic axis.
+     */
     private static final double LOG_RATIO = 8;
 
     /** Steps count as equal within this ratio, since the values of a range are rounded. */
@@ -91,7 +96,10 @@ final class SweepAxes {
         return of(quantity, drawn, compared, WIDE_RATIO);
     }
 
-    /** The axis of results against a factor. It is logarithmic only if the factor suits that too, so that proportional results form a straight line. */
+    /**
+     * The axis of results against a factor. It is logarithmic only if the factor suits that too, so
+     * that proportional results form a straight line.
+     */
     static Axis.Numbers against(Factor factor, Quantity quantity, List<Estimate> estimates) {
         double logRatio = growsByRatio(factor) ? LOG_RATIO / 2 : WIDE_RATIO;
         return of(
@@ -101,7 +109,10 @@ final class SweepAxes {
                 suitsLogarithm(factor) ? logRatio : Double.POSITIVE_INFINITY);
     }
 
-    /** @param logRatio the ratio of the greatest and the least value from which the axis is logarithmic */
+    /**
+     * @param logRatio the ratio of the greatest and the least value from which the axis is
+     *     logarithmic
+     */
     private static Axis.Numbers of(
             Quantity quantity, List<Estimate> drawn, List<Estimate> all, double logRatio) {
         String label = quantity.label() + basisSuffix(quantity, drawn);
@@ -130,9 +141,15 @@ final class SweepAxes {
                 label, axis.unit(), Scale.LOG, axis.from(), Durations.tickAbove(top));
     }
 
-    /** Names a mean or a sum of runs. One chart may have both the pooled requests of some clients and the means of others. */
+    /**
+     * Names a mean or a sum of runs. One chart may have both the pooled requests of some clients
+     * and the means of others.
+     */
     private static String basisSuffix(Quantity quantity, List<Estimate> all) {
-        List<Estimate> known = all.stream().filter(estimate -> estimate.amount().exists() && estimate.tally().ended() > 1).toList();
+        List<Estimate> known = all.stream()
+                .filter(estimate ->
+                        estimate.amount().exists() && estimate.tally().ended() > 1)
+                .toList();
         String runs = " of " + Counts.grouped(all.getFirst().tally().runs(), "run");
         if (known.stream().anyMatch(Estimate::isMean)) {
             return (known.stream().allMatch(Estimate::isMean) ? ", mean" : ", partly means") + runs;
@@ -165,7 +182,10 @@ final class SweepAxes {
         return new Axis.Numbers(label, shownUnit, Scale.LINEAR, least - margin / 2, most + margin);
     }
 
-    /** The place of an amount. One without a number is at the worse edge, so that it cannot look good. */
+    /**
+     * The place of an amount. One without a number is at the worse edge, so that it cannot look
+     * good.
+     */
     static double place(Estimate estimate, Axis.Numbers axis) {
         double worst = estimate.quantity().moreIsBetter() ? 0 : Double.POSITIVE_INFINITY;
         return place(estimate.amount().exists() ? estimate.amount().value() : worst, axis);

@@ -27,7 +27,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Chooses the charts of a sweep and gives each its file name and heading: curves of the measures that were asked for, and a dot plot as an overview. */
+/**
+ * Chooses the charts of a sweep and gives each its file name and heading: curves of the measures
+ * that were asked for, and a dot plot as an overview.
+ */
 public final class SweepCharts {
     public static final String OVERVIEW = "overview";
     public static final String CURVE = "curve";
@@ -72,7 +75,10 @@ public final class SweepCharts {
         return parts;
     }
 
-    /** Whether the answer gets a curve: a setting was varied, the question names a measure that is not a probability, or the table has no rows. */
+    /**
+     * Whether the answer gets a curve: a setting was varied, the question names a measure that is
+     * not a probability, or the table has no rows.
+     */
     private boolean hasCurve() {
         Quantity answer = summary.curves().answer().quantity();
         return !summary.variables().factors().isEmpty()
@@ -95,7 +101,10 @@ public final class SweepCharts {
                 .forEach((measure, ofClients) -> draw("curve-" + measure.key(), "", ofClients));
     }
 
-    /** The name of the chart that a reader should see first. Without a varied number, the dot plot comes first if it shows the subject. */
+    /**
+     * The name of the chart that a reader should see first. Without a varied number, the dot plot
+     * comes first if it shows the subject.
+     */
     public static String first(Summary summary) {
         boolean plotted = summary.variables().axis().isEmpty()
                 && summary.tables().columns(true).stream()
@@ -114,7 +123,10 @@ public final class SweepCharts {
                 + (summary.seeds() == 1 ? "one seed" : Counts.grouped(summary.seeds(), "seed"));
     }
 
-    /** The note that no promise broke, for a sweep that tries a fix by changed settings; otherwise empty, since violations are marked in the chart. */
+    /**
+     * The note that no promise broke, for a sweep that tries a fix by changed settings; otherwise
+     * empty, since violations are marked in the chart.
+     */
     private String verdict() {
         boolean cured = !summary.design().legend().sets().isEmpty()
                 && summary.tallies().stream()
@@ -123,7 +135,10 @@ public final class SweepCharts {
         return cured ? "No violation was seen" : "";
     }
 
-    /** Warns of the settings whose numbers look too good because a fault came before measuring began; mostly empty. */
+    /**
+     * Warns of the settings whose numbers look too good because a fault came before measuring
+     * began; mostly empty.
+     */
     private static String warnings(Summary summary) {
         Map<String, List<Warning>> byName = new LinkedHashMap<>();
         List<Warning> early = List.of(new Warning(EarlyFault.OF_SWEEP, false));
@@ -180,7 +195,10 @@ public final class SweepCharts {
         return curves.flatMap(curve -> curve.estimates().stream()).toList();
     }
 
-    /** The estimates that share a scale with a curve: those of the same measure, or of all latencies if the curve shows a latency. */
+    /**
+     * The estimates that share a scale with a curve: those of the same measure, or of all latencies
+     * if the curve shows a latency.
+     */
     private List<Estimate> compared(Curve drawn) {
         return estimates(summary.curves().asked().stream()
                 .filter(curve -> drawn.quantity().latency().isPresent()

@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.DoubleFunction;
 
-/** Collects the points, lines, bands and legend of one sweep chart. A point's colour shows its line, and its shape what went wrong, such as overload. */
+/**
+ * Collects the points, lines, bands and legend of one sweep chart. A point's colour shows its line,
+ * and its shape what went wrong, such as overload.
+ */
 final class SweepMarks {
     /** A chart has no room for more labels, and placing one takes a look at every mark. */
     private static final int LABELS_AT_MOST = 60;
@@ -44,7 +47,10 @@ final class SweepMarks {
     /** The promises that broke at every one of the {@code violationPoints}. */
     private final Set<Subject> commonPromises = new TreeSet<>();
 
-    /** The share of failed requests at the latest point of the current line, in steps from 0 to {@link #SHARE_STEPS}. */
+    /**
+     * The share of failed requests at the latest point of the current line, in steps from 0 to
+     * {@link #SHARE_STEPS}.
+     */
     private long latestStep = FEW_FAILED;
 
     private record Marked(Role role, Shape shape, Vertex at, String label) {}
@@ -53,7 +59,10 @@ final class SweepMarks {
         background.add(series);
     }
 
-    /** An estimate without an amount gets no dot, which would pass for a value; only a cross if requests failed or piled up. */
+    /**
+     * An estimate without an amount gets no dot, which would pass for a value; only a cross if
+     * requests failed or piled up.
+     */
     void point(Estimate estimate, Role role, Vertex at, String label) {
         boolean exists = estimate.amount().exists();
         boolean failed = estimate.unanswered().failed() > 0
@@ -69,7 +78,10 @@ final class SweepMarks {
         }
     }
 
-    /** Adds a point of a line. Its label has the share of answered requests only if that has changed, since labels would cover the chart. */
+    /**
+     * Adds a point of a line. Its label has the share of answered requests only if that has
+     * changed, since labels would cover the chart.
+     */
     void pointOfLine(Estimate estimate, String line, Role role, Vertex at, String note) {
         FailureCount failures = estimate.unanswered();
         long step = failures.areMany() ? Math.round(SHARE_STEPS * failures.share()) : FEW_FAILED;
@@ -79,7 +91,10 @@ final class SweepMarks {
         point(estimate, role, at, Texts.joined(": ", prefix, words(estimate, false, shareChanged)));
     }
 
-    /** The label of a point, with the facts that its position does not show: {@code > 1 s, 63 % of reads answered}. */
+    /**
+     * The label of a point, with the facts that its position does not show:
+     * {@code > 1 s, 63 % of reads answered}.
+     */
     static String words(Estimate estimate, boolean withValue, boolean withAnswers) {
         boolean plain =
                 estimate.amount().isExact() && Double.isFinite(estimate.amount().value());
@@ -159,7 +174,10 @@ final class SweepMarks {
         }
     }
 
-    /** Adds a line with its confidence band. Every second line is dashed, so that a line below it stays visible. */
+    /**
+     * Adds a line with its confidence band. Every second line is dashed, so that a line below it
+     * stays visible.
+     */
     void line(String name, int number, List<Vertex> vertices, Deque<Vertex> band) {
         Role role = Role.numbered(number);
         latestStep = FEW_FAILED;

@@ -5,7 +5,10 @@ import dev.anachron.history.Outcome;
 import dev.anachron.picture.model.Style;
 import dev.anachron.spi.Spelling;
 
-/** The style of an operation's bar in a timeline. Bars are drawn in this order, so the most important ones are on top. */
+/**
+ * The style of an operation's bar in a timeline. Bars are drawn in this order, so the most
+ * important ones are on top.
+ */
 enum BarStyle {
     LOCK,
     READ,

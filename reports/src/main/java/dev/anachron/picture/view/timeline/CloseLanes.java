@@ -23,7 +23,10 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Draws the clients' lanes in an enlarged part of the timeline: a bar per operation, and an arrow from a missed operation to the one that missed it. */
+/**
+ * Draws the clients' lanes in an enlarged part of the timeline: a bar per operation, and an arrow
+ * from a missed operation to the one that missed it.
+ */
 record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
     private static final double HEIGHT = 76;
 
@@ -47,7 +50,10 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
         return HEIGHT + ROW_HEIGHT * rows.values().stream().reduce(0, Math::max);
     }
 
-    /** The row of each operation within its lane, by the operation's id. Labelled operations get rows first, then marked ones; the rest may get none. */
+    /**
+     * The row of each operation within its lane, by the operation's id. Labelled operations get
+     * rows first, then marked ones; the rest may get none.
+     */
     private Map<Integer, Integer> rows(List<Operation> lane) {
         return Overlaps.rows(
                 lane.stream()
@@ -141,7 +147,10 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
         }
     }
 
-    /** Draws the arrow from the end of the missed operation to the beginning of the other one; from the edge if an end is outside. */
+    /**
+     * Draws the arrow from the end of the missed operation to the beginning of the other one; from
+     * the edge if an end is outside.
+     */
     private void drawArrow(Map<Integer, BarPosition> places, double top) {
         Highlights.Arrow arrow = highlights.missed();
         BarPosition later = arrow == null ? null : places.get(arrow.later());

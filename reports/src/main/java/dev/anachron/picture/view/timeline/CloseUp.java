@@ -13,12 +13,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses how an operation timeline shows a violation: the stretch of time to enlarge, and the operations to mark and label. */
+/**
+ * Chooses how an operation timeline shows a violation: the stretch of time to enlarge, and the
+ * operations to mark and label.
+ */
 public final class CloseUp {
     /** The time shown before and after the proof. */
     private static final long MARGIN_NANOS = 300 * SimTime.MILLI;
 
-    /** If the missed operation is further away than this, it is left out, since the bars would be too small. */
+    /**
+     * If the missed operation is further away than this, it is left out, since the bars would be
+     * too small.
+     */
     private static final long LONGEST_NANOS = 900 * SimTime.MILLI;
 
     private CloseUp() {}

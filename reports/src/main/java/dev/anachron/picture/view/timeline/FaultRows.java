@@ -8,7 +8,10 @@ import dev.anachron.spi.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Places the names of fault windows in rows without overlaps. If {@value #MOST_ROWS} rows are not enough, a window has no name. */
+/**
+ * Places the names of fault windows in rows without overlaps. If {@value #MOST_ROWS} rows are not
+ * enough, a window has no name.
+ */
 record FaultRows(List<Placed> placed) {
     private static final int MOST_ROWS = 10;
 

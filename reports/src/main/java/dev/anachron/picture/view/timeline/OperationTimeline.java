@@ -99,7 +99,10 @@ public final class OperationTimeline {
                         .toList());
     }
 
-    /** The lanes of all clients, including those without operations, so that two pictures can be compared. */
+    /**
+     * The lanes of all clients, including those without operations, so that two pictures can be
+     * compared.
+     */
     private static SortedMap<NodeId, List<Operation>> lanes(Run run, TimeSpan span) {
         SortedMap<NodeId, List<Operation>> lanes = new TreeMap<>();
         for (Operation operation : run.history().operations()) {
@@ -251,7 +254,9 @@ public final class OperationTimeline {
         return Styles.LANE.width(label) + 6 < width;
     }
 
-    /** Draws the time in which a node believed that it led although another one led a later term. */
+    /**
+     * Draws the time in which a node believed that it led although another one led a later term.
+     */
     private void drawOutvoted(LeaderSpan leader, double y) {
         long since = leader.outvotedNanos();
         if (since >= leader.span().toNanos() || since > scale.span().toNanos()) {

@@ -15,7 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Assigns a recorded history's operations to lanes. Jepsen starts a new client after each timeout, so clients without a labelled operation share lanes. */
+/**
+ * Assigns a recorded history's operations to lanes. Jepsen starts a new client after each timeout,
+ * so clients without a labelled operation share lanes.
+ */
 final class RecordedLanes {
     private static final int LANES = 8;
 
@@ -42,7 +45,9 @@ final class RecordedLanes {
         return lanes;
     }
 
-    /** Each client beyond the last lane continues the lane that has been idle for the longest time. */
+    /**
+     * Each client beyond the last lane continues the lane that has been idle for the longest time.
+     */
     private static List<List<Operation>> shared(List<List<Operation>> clients, int most) {
         List<List<Operation>> lanes = new ArrayList<>();
         for (List<Operation> ofClient : clients) {
@@ -68,7 +73,10 @@ final class RecordedLanes {
         lanes.computeIfAbsent(new NodeId(name), _ -> new ArrayList<>()).addAll(lane);
     }
 
-    /** Cuts the beginning of a name until it fits beside the lane. Names of clients usually differ at their ends. */
+    /**
+     * Cuts the beginning of a name until it fits beside the lane. Names of clients usually differ
+     * at their ends.
+     */
     private static String shortened(String name) {
         String shown = name;
         for (int from = 0; Styles.LANE.width(shown) > OperationTimeline.LEFT - 10; ) {

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** Draws the clients' lanes in the timeline of a whole run: thousands of bars in a few paths, with labels at the operations that prove a violation. */
+/**
+ * Draws the clients' lanes in the timeline of a whole run: thousands of bars in a few paths, with
+ * labels at the operations that prove a violation.
+ */
 record WholeLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
     static final double HEIGHT = 56;
 
@@ -44,12 +47,18 @@ record WholeLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
         }
     }
 
-    /** Whether the previous bar already covers a new one. A recorded history may have many operations per pixel. */
+    /**
+     * Whether the previous bar already covers a new one. A recorded history may have many
+     * operations per pixel.
+     */
     private static boolean covers(Segment before, double to, double y) {
         return before.y() == y && Math.abs(to - before.endX()) < 0.5;
     }
 
-    /** Reads are in the upper half of the lane, all others in the lower. Two dots follow an unknown outcome. */
+    /**
+     * Reads are in the upper half of the lane, all others in the lower. Two dots follow an unknown
+     * outcome.
+     */
     private void addBar(List<Segment> lines, Operation operation, double top) {
         double from = scale.x(operation.invokedNanos());
         double to = Math.max(from + 1.2, scale.x(operation.returnedNanos()));

@@ -46,7 +46,9 @@ class LatencyAndStalenessTest {
     private static final Command READ = new Command.Read("x");
     private static final Pace HUNDRED_PER_SECOND = new Pace.Rate(100);
 
-    /** A read every 10 ms that takes 2 ms; from 2 s to 6 s each one times out after 400 ms instead. */
+    /**
+     * A read every 10 ms that takes 2 ms; from 2 s to 6 s each one times out after 400 ms instead.
+     */
     private static Judged outage(Pace pace) {
         List<Operation> operations = new ArrayList<>();
         long at = 0;
@@ -157,7 +159,10 @@ class LatencyAndStalenessTest {
                 .doesNotContain(" 400");
     }
 
-    /** At 100 per second, 400 reads were due in the outage. The 39 during the last wait would have been answered. */
+    /**
+     * At 100 per second, 400 reads were due in the outage. The 39 during the last wait would have
+     * been answered.
+     */
     @Test
     void requestsThatAWaitingClientNeverSentAreCounted() {
         assertThat(reads(outage(HUNDRED_PER_SECOND)).skipped()).isEqualTo(390);

@@ -120,7 +120,10 @@ public final class SampleElections {
                 .toArray(Judged[]::new));
     }
 
-    /** A variant without anything in it but numbers, in milliseconds, each expected to be more than 0. */
+    /**
+     * A variant without anything in it but numbers, in milliseconds, each expected to be more than
+     * 0.
+     */
     public static Judged measured(String name, SortedMap<String, Double> numbers) {
         Judged run = judged(name, List.of(), List.of(), List.of());
         List<Expectation> expected = numbers.keySet().stream()

@@ -138,7 +138,10 @@ public final class SampleRuns {
         return Staleness.measured(busy().dossier(), "");
     }
 
-    /** Verdicts of every kind: monotonic reads broken, and all that implies them; some undecided or idle. */
+    /**
+     * Verdicts of every kind: monotonic reads broken, and all that implies them; some undecided or
+     * idle.
+     */
     public static Judged verdicts() {
         Judged busy = busy();
         List<Judged.Finding> findings = List.of(
@@ -172,8 +175,8 @@ public final class SampleRuns {
     }
 
     /**
-     * n1 renews its lease in time, and from 3 s on its clock runs at half its speed; n2 had one by its wall clock,
-     * and gave it back.
+     * n1 renews its lease in time, and from 3 s on its clock runs at half its speed; n2 had one by
+     * its wall clock, and gave it back.
      */
     public static Judged leases() {
         ClockLine slow = ClockLine.TRUE.drifting(SimTime.seconds(3), -SimTime.SECOND / 2);
@@ -236,7 +239,10 @@ public final class SampleRuns {
                 role(6100, N1, "follower", 3));
     }
 
-    /** {@link #small}, whose second read is proved to be wrong by the first write; and the same without it. */
+    /**
+     * {@link #small}, whose second read is proved to be wrong by the first write; and the same
+     * without it.
+     */
     public static Report wrongRead() {
         Judged small = small();
         Verdict wrong = Verdict.invalid(

@@ -115,7 +115,10 @@ class DotPlotTest {
         }
     }
 
-    /** The place of a time between the ends of its scale, whose grid has a line for each power of ten. */
+    /**
+     * The place of a time between the ends of its scale, whose grid has a line for each power of
+     * ten.
+     */
     private static double fraction(
             double millis,
             ReadPlot.Printed number,

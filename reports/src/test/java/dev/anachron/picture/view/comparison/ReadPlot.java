@@ -22,8 +22,10 @@ record ReadPlot(Drawing plot) {
     /**
      * A printed number.
      *
-     * @param place the heading of its block, the names left of it, and the heading of its panel; the last two without spaces
-     * @param fraction the place of its dot between the first and the last line of the grid; NaN without a dot
+     * @param place the heading of its block, the names left of it, and the heading of its panel;
+     *     the last two without spaces
+     * @param fraction the place of its dot between the first and the last line of the grid; NaN
+     *     without a dot
      * @param steps the gaps between those lines
      * @param end the label of the last line; empty if it has none
      */
@@ -106,7 +108,10 @@ record ReadPlot(Drawing plot) {
                 .replace(" ", "");
     }
 
-    /** In each column of names, the last one that begins no lower than the number. A name's lines follow each other. */
+    /**
+     * In each column of names, the last one that begins no lower than the number. A name's lines
+     * follow each other.
+     */
     private String names(Text number) {
         Box panels = panels();
         SortedMap<Double, String> names = new TreeMap<>();

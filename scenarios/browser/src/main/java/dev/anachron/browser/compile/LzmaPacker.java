@@ -8,7 +8,10 @@ import java.nio.file.StandardCopyOption;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.LZMAOutputStream;
 
-/** Packs a file with LZMA: {@code LzmaPacker FROM TO PRESET}. The target is there whole or not at all. */
+/**
+ * Packs a file with LZMA: {@code LzmaPacker FROM TO PRESET}. The target is there whole or not at
+ * all.
+ */
 final class LzmaPacker {
     private static final int WINDOW = 1 << 22;
 

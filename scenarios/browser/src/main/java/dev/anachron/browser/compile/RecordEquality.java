@@ -9,7 +9,10 @@ import org.teavm.model.instructions.InvocationType;
 import org.teavm.model.instructions.InvokeInstruction;
 import org.teavm.model.instructions.NumericOperandType;
 
-/** Lets a record compare its doubles as Java does. To TeaVM, a record with NaN differs from its copy. */
+/**
+ * Lets a record compare its doubles as Java does. To TeaVM, a record with NaN differs from its
+ * copy.
+ */
 final class RecordEquality {
     private static final MethodReference COMPARE =
             new MethodReference(Double.class, "compare", double.class, double.class, int.class);

@@ -29,9 +29,10 @@ import org.teavm.vm.spi.TeaVMHost;
 import org.teavm.vm.spi.TeaVMPlugin;
 
 /**
- * A plug-in of TeaVM, the compiler for browsers. It redirects calls of JDK methods to their replacements in {@link
- * StandIns}, and corrects the equality of records. It also fills two native methods of {@code StandIns}: with the
- * packaged files that scenarios can name, and with the sealed types of messages.
+ * A plug-in of TeaVM, the compiler for browsers. It redirects calls of JDK methods to their
+ * replacements in {@link StandIns}, and corrects the equality of records. It also fills two native
+ * methods of {@code StandIns}: with the packaged files that scenarios can name, and with the sealed
+ * types of messages.
  */
 public final class Redirection implements TeaVMPlugin, ClassHolderTransformer {
     private static final String FOLDER = "/dev/anachron/load/";
@@ -144,7 +145,10 @@ public final class Redirection implements TeaVMPlugin, ClassHolderTransformer {
                 .collect(Collectors.joining("\0"));
     }
 
-    /** Makes the method return the sealed types of the messages of all protocols, each beside what it permits. */
+    /**
+     * Makes the method return the sealed types of the messages of all protocols, each beside what
+     * it permits.
+     */
     private static void fill(ProgramEmitter program) {
         List<Class<?>> pairs = new ArrayList<>();
         Protocols.known()

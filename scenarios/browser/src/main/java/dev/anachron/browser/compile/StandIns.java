@@ -33,8 +33,9 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /**
- * Replacements for methods that TeaVM, the compiler for browsers, lacks, gets silently wrong or runs slowly. {@link
- * Redirection} sends calls to them. In the comments, "theirs" is TeaVM's implementation.
+ * Replacements for methods that TeaVM, the compiler for browsers, lacks, gets silently wrong or
+ * runs slowly. {@link Redirection} sends calls to them. In the comments, "theirs" is TeaVM's
+ * implementation.
  */
 public final class StandIns {
     private static final double LOG10_OF_E = 0x1.bcb7b1526e50ep-2;
@@ -72,7 +73,10 @@ public final class StandIns {
         return PureMath.log(x);
     }
 
-    /** Theirs divides two logarithms, so that of 1000 is below 3. This is the method of fdlibm's {@code e_log10.c}. */
+    /**
+     * Theirs divides two logarithms, so that of 1000 is below 3. This is the method of fdlibm's
+     * {@code e_log10.c}.
+     */
     @InsteadOf(type = StrictMath.class, method = "log10", isStatic = true)
     public static double log10(double x) {
         if (!(x > 0) || Double.isInfinite(x)) {
@@ -92,7 +96,10 @@ public final class StandIns {
         return PureMath.pow(x, y);
     }
 
-    /** Theirs rounds halves away from zero. From 2^52 on, doubles are whole, so adding that rounds to the even neighbour. */
+    /**
+     * Theirs rounds halves away from zero. From 2^52 on, doubles are whole, so adding that rounds
+     * to the even neighbour.
+     */
     @InsteadOf(type = Math.class, method = "rint", isStatic = true)
     public static double rint(double x) {
         if (x == 0 || !(Math.abs(x) < 0x1p52)) {
@@ -190,7 +197,10 @@ public final class StandIns {
         return List.of();
     }
 
-    /** A browser cannot read the files that a scenario names, so the engine needs no decoder and no reader of CSV. */
+    /**
+     * A browser cannot read the files that a scenario names, so the engine needs no decoder and no
+     * reader of CSV.
+     */
     @InsteadOf(type = SavedText.class, method = "read", isStatic = true)
     public static String read(String path, String expected) throws UnreadableFileException {
         throw new UnreadableFileException(path + ": a page cannot read files");
@@ -326,7 +336,10 @@ public final class StandIns {
         return permitted.toArray(new Class<?>[0]);
     }
 
-    /** Each sealed type of messages, followed by one that it permits; {@link Redirection} fills it in. */
+    /**
+     * Each sealed type of messages, followed by one that it permits; {@link Redirection} fills it
+     * in.
+     */
     private static native Class<?>[] sealed();
 
     /** Names and contents of the files that scenarios can name; {@link Redirection} fills it in. */

@@ -2,7 +2,10 @@ package dev.anachron.browser.jdk;
 
 import java.util.function.BinaryOperator;
 
-/** What Jackson uses of {@link java.util.concurrent.atomic.AtomicReferenceArray}; a browser has one thread. */
+/**
+ * What Jackson uses of {@link java.util.concurrent.atomic.AtomicReferenceArray}; a browser has one
+ * thread.
+ */
 public class AtomicReferenceArray<E> {
     private final Object[] elements;
 

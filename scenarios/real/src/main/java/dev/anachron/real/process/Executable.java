@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 public record Executable(String name, String debian, String fedora) {
     private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+");
 
-    /** The installed file. Debian keeps PostgreSQL's programs outside the PATH, in a folder for each version. */
+    /**
+     * The installed file. Debian keeps PostgreSQL's programs outside the PATH, in a folder for each
+     * version.
+     */
     public Path find() throws RealServersException {
         Stream<File> path = Stream.of(
                         System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))

@@ -98,7 +98,10 @@ public final class Proxy implements AutoCloseable {
         }
     }
 
-    /** Null for a process that is none of the servers. Children are searched last, since listing them is slow. */
+    /**
+     * Null for a process that is none of the servers. Children are searched last, since listing
+     * them is slow.
+     */
     private @Nullable NodeId sender(Socket accepted) {
         for (boolean withChildren : new boolean[] {false, true}) {
             long inode = Sockets.inode(accepted.getPort(), accepted.getLocalPort());

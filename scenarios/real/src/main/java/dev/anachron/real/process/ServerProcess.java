@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Starts, pauses, resumes and kills the process of one real server with its children, over all its restarts, and reads its log. */
+/**
+ * Starts, pauses, resumes and kills the process of one real server with its children, over all its
+ * restarts, and reads its log.
+ */
 public final class ServerProcess {
     private static final int ENDS_WITHIN_MILLIS = 2000;
     private static final int LAST_LINES = 8;
@@ -42,7 +45,10 @@ public final class ServerProcess {
         process = supervisor.start(command, log);
     }
 
-    /** Whether this very process listens at its port. Nothing connects before that, so no other server is reached. */
+    /**
+     * Whether this very process listens at its port. Nothing connects before that, so no other
+     * server is reached.
+     */
     public boolean isListening() {
         Process current = process;
         if (current == null || !current.isAlive()) {

@@ -11,7 +11,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** Ports on loopback, and the processes that have them, from {@code /proc/net/tcp} (Linux, proc_net_tcp.rst). */
+/**
+ * Ports on loopback, and the processes that have them, from {@code /proc/net/tcp} (Linux,
+ * proc_net_tcp.rst).
+ */
 public final class Sockets {
     public static final String HOST = "127.0.0.1";
 
@@ -47,7 +50,9 @@ public final class Sockets {
         }
     }
 
-    /** The inode of the socket with these ports, or 0. A socket that listens has the remote port 0. */
+    /**
+     * The inode of the socket with these ports, or 0. A socket that listens has the remote port 0.
+     */
     static long inode(int localPort, int remotePort) {
         String local = String.format(Locale.ROOT, ":%04X", localPort);
         String remote = String.format(Locale.ROOT, ":%04X", remotePort);

@@ -51,7 +51,10 @@ public final class Supervisor implements AutoCloseable {
         return folder;
     }
 
-    /** Prepares a server without starting it. {@code endSignal} must end it at once and leave nothing behind. */
+    /**
+     * Prepares a server without starting it. {@code endSignal} must end it at once and leave
+     * nothing behind.
+     */
     public synchronized ServerProcess server(List<String> command, int port, String endSignal) {
         ServerProcess server = new ServerProcess(
                 this, command, port, endSignal, folder.resolve(servers.size() + ".log"));
@@ -83,7 +86,10 @@ public final class Supervisor implements AutoCloseable {
         return process;
     }
 
-    /** Adds processes to those that the shell kills, and removes ended ones, whose numbers may be used again. */
+    /**
+     * Adds processes to those that the shell kills, and removes ended ones, whose numbers may be
+     * used again.
+     */
     synchronized void own(List<ProcessHandle> more) {
         owned.addAll(more);
         owned.removeIf(process -> !ServerProcess.runs(process));

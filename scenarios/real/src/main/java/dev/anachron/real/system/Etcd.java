@@ -16,11 +16,17 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Checks a scenario's settings for etcd and starts its members, with the flags of etcd's guide "Clustering", section "Static". */
+/**
+ * Checks a scenario's settings for etcd and starts its members, with the flags of etcd's guide
+ * "Clustering", section "Static".
+ */
 final class Etcd implements RealSystem {
     private static final String ELECTION_TIMEOUT = "election-timeout";
     private static final String HEARTBEAT = "heartbeat";
-    /** etcd demands an election timeout of at least this many heartbeats (embed/config.go, Validate). */
+    /**
+     * etcd demands an election timeout of at least this many heartbeats (embed/config.go,
+     * Validate).
+     */
     private static final int HEARTBEATS_PER_TIMEOUT = 5;
     /** The longest election timeout that etcd accepts (embed/config.go, maxElectionMs). */
     private static final long LONGEST_TIMEOUT_NANOS = 50 * SimTime.SECOND;

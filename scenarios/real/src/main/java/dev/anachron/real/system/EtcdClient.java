@@ -31,7 +31,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads, writes and asks for the role at one member of etcd, through the library jetcd. A follower passes writes and linearizable reads on to its leader. */
+/**
+ * Reads, writes and asks for the role at one member of etcd, through the library jetcd. A follower
+ * passes writes and linearizable reads on to its leader.
+ */
 final class EtcdClient implements ServerClient {
     private static final String DATA = "data/";
     private static final String CHANGES = "changes/";
@@ -61,7 +64,10 @@ final class EtcdClient implements ServerClient {
         return client;
     }
 
-    /** For the frequent question about the role, for which jetcd would open a new connection each time. */
+    /**
+     * For the frequent question about the role, for which jetcd would open a new connection each
+     * time.
+     */
     private synchronized ManagedChannel channel() {
         if (channel == null) {
             channel = NettyChannelBuilder.forAddress(Sockets.HOST, port)

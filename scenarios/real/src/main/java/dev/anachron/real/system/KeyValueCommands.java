@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes a client's command on a real store that holds texts under keys, and converts values to and from those texts.
- * A command that depends on the old value reads it, and then compares and sets.
+ * Executes a client's command on a real store that holds texts under keys, and converts values to
+ * and from those texts. A command that depends on the old value reads it, and then compares and
+ * sets.
  */
 final class KeyValueCommands {
     private static final String NOTHING = "nil";

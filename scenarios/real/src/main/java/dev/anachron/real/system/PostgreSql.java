@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Configures and starts real PostgreSQL for a scenario: one server for transactions, or a primary that streams to standbys (PostgreSQL 16's manual, 27.2). */
+/**
+ * Configures and starts real PostgreSQL for a scenario: one server for transactions, or a primary
+ * that streams to standbys (PostgreSQL 16's manual, 27.2).
+ */
 final class PostgreSql implements RealSystem {
     /** The user that owns no files. PostgreSQL refuses to run as root. */
     private static final int NOBODY = 65_534;

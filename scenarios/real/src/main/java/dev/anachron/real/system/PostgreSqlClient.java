@@ -28,7 +28,10 @@ import org.postgresql.ds.PGSimpleDataSource;
 final class PostgreSqlClient implements ServerClient {
     static final String USER = "anachron";
 
-    /** The class of SQLSTATE for a rollback: a serialization failure or a deadlock (manual, appendix A). */
+    /**
+     * The class of SQLSTATE for a rollback: a serialization failure or a deadlock (manual, appendix
+     * A).
+     */
     private static final String ROLLED_BACK = "40";
 
     /** The classes for a wrong statement: unsupported feature, cardinality, data, syntax, limit. */

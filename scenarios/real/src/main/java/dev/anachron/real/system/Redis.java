@@ -20,8 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * Configures and starts real Redis for a scenario: a master, its replicas and Sentinels. All announce the proxy's
- * ports, so that faults reach their traffic (see "Sentinel, Docker, NAT, and possible issues" in Redis's manual).
+ * Configures and starts real Redis for a scenario: a master, its replicas and Sentinels. All
+ * announce the proxy's ports, so that faults reach their traffic (see "Sentinel, Docker, NAT, and
+ * possible issues" in Redis's manual).
  */
 final class Redis implements RealSystem {
     /** The name under which Sentinels know the master. */

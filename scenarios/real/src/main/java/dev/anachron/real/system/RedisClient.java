@@ -21,15 +21,18 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Reads, writes and asks for the role at one Redis server or Sentinel, through the library Jedis. Before a write or
- * strong read it checks that the server is the master, as the Sentinel client specification demands.
+ * Reads, writes and asks for the role at one Redis server or Sentinel, through the library Jedis.
+ * Before a write or strong read it checks that the server is the master, as the Sentinel client
+ * specification demands.
  */
 final class RedisClient implements ServerClient {
     private static final String DATA = "data:";
     private static final String CHANGES = "changes";
     private static final int ANSWERS_WITHIN_MILLIS = 20_000;
     private static final int REPLICATES_WITHIN_MILLIS = 200;
-    /** A script is replicated as one transaction. Its third argument, if any, is the expected text. */
+    /**
+     * A script is replicated as one transaction. Its third argument, if any, is the expected text.
+     */
     private static final String PUT = """
             if ARGV[3] and (redis.call('GET', KEYS[1]) or '') ~= ARGV[3] then return 0 end
             redis.call('SET', KEYS[1], ARGV[1])
@@ -37,7 +40,10 @@ final class RedisClient implements ServerClient {
             return 1
             """;
 
-    /** The error codes with which a server refuses a valid command. Before Redis 7, a script wraps them in its own error. */
+    /**
+     * The error codes with which a server refuses a valid command. Before Redis 7, a script wraps
+     * them in its own error.
+     */
     private static final Pattern REFUSALS =
             Pattern.compile("(^|-)(READONLY|LOADING|NOREPLICAS|MASTERDOWN|BUSY|MISCONF|OOM) ");
 
@@ -47,7 +53,10 @@ final class RedisClient implements ServerClient {
     private final Map<Integer, NodeId> byPort;
     private final AtomicLong promotions;
     private final Deque<Jedis> idle = new ConcurrentLinkedDeque<>();
-    /** Servers do not know Sentinel's epochs, so masters are numbered as they appear; 0 for a replica. */
+    /**
+     * Servers do not know Sentinel's epochs, so masters are numbered as they appear; 0 for a
+     * replica.
+     */
     private volatile long epoch;
 
     RedisClient(
@@ -153,7 +162,10 @@ final class RedisClient implements ServerClient {
         }
     }
 
-    /** Converts a refusal. Any other error is our bug and is thrown, since it may have ended a script after its first write. */
+    /**
+     * Converts a refusal. Any other error is our bug and is thrown, since it may have ended a
+     * script after its first write.
+     */
     static RefusedException refusal(JedisDataException e) {
         String reply = String.valueOf(e.getMessage());
         if (!REFUSALS.matcher(reply).find()) {

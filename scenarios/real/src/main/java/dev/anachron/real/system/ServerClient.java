@@ -8,15 +8,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A system's own client, for one server and any number of threads. After an {@link IOException} the outcome of a change is unknown,
- * unless it is a {@link RefusedException}. Any unchecked exception is an error of our own, and fails the run.
- * Each change stores its id in the same atomic step, so that lost ones can be counted.
+ * A system's own client, for one server and any number of threads. After an {@link IOException} the
+ * outcome of a change is unknown, unless it is a {@link RefusedException}. Any unchecked exception
+ * is an error of our own, and fails the run. Each change stores its id in the same atomic step, so
+ * that lost ones can be counted.
  */
 public interface ServerClient {
     /** What the server believes itself to be. */
     Fact.Role role() throws IOException, InterruptedException;
 
-    /** The text under a key; null for none. Unless it is strong, any server answers from its own data. */
+    /**
+     * The text under a key; null for none. Unless it is strong, any server answers from its own
+     * data.
+     */
     @Nullable
     String get(String key, boolean strong) throws IOException, InterruptedException;
 

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Executes one attempt at a transaction as SQL, and records what it read and wrote. A row holds its version and writer, to tell equal values apart. */
+/**
+ * Executes one attempt at a transaction as SQL, and records what it read and wrote. A row holds its
+ * version and writer, to tell equal values apart.
+ */
 final class SqlTransaction {
     private static final String SELECT = "select key, value, version, writer from objects where ";
 
@@ -41,7 +44,10 @@ final class SqlTransaction {
         return settings.has("initially") ? Value.of(settings.number("initially")) : Value.NIL;
     }
 
-    /** The script's objects that have a row at the start. One that a condition can find exists only once it is written. */
+    /**
+     * The script's objects that have a row at the start. One that a condition can find exists only
+     * once it is written.
+     */
     static List<String> initialKeys(Setup setup) {
         List<Statement> statements = setup.script().stream()
                 .flatMap(step -> step.command() instanceof Command.Transaction one

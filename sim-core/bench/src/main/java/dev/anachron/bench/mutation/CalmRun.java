@@ -20,7 +20,9 @@ final class CalmRun {
 
     private CalmRun() {}
 
-    /** Whether it has an exception, stops serving, or breaks this promise or state machine safety. */
+    /**
+     * Whether it has an exception, stops serving, or breaks this promise or state machine safety.
+     */
     static boolean fails(PlainScenario scenario, Subject promise) {
         Run run;
         try {

@@ -12,7 +12,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/** Finds the instructions of a method that can have an effect, since a mutant of any other one costs a whole hunt. */
+/**
+ * Finds the instructions of a method that can have an effect, since a mutant of any other one costs
+ * a whole hunt.
+ */
 final class MethodCode {
 
     private final CodeTable table;
@@ -45,7 +48,10 @@ final class MethodCode {
                         && nextEffect(index + 1) == nextEffect(code.indexOf(jump.label)));
     }
 
-    /** The member that an instruction uses; for a condition, all members and classes that it mentions. */
+    /**
+     * The member that an instruction uses; for a condition, all members and classes that it
+     * mentions.
+     */
     List<String> names(int index) {
         List<String> names = new ArrayList<>();
         int first = code.get(index) instanceof JumpInsnNode ? starts.previousSetBit(index) : index;

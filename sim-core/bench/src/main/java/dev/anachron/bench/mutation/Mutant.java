@@ -6,7 +6,8 @@ import org.pitest.mutationtest.engine.MutationDetails;
 /**
  * One change of a protocol.
  *
- * @param id such as {@code raft.Class.method:negate:2}; it stays the same when other methods or {@code code.txt} change
+ * @param id such as {@code raft.Class.method:negate:2}; it stays the same when other methods or
+ *     {@code code.txt} change
  */
 record Mutant(String id, Operator operator, MutationDetails details, PlainScenario scenario) {
 

@@ -15,7 +15,10 @@ final class MutantLoader extends ClassLoader {
         this.job = job;
     }
 
-    /** Replaces the protocol for the whole process, so that no scenario that is read again gets the correct one. */
+    /**
+     * Replaces the protocol for the whole process, so that no scenario that is read again gets the
+     * correct one.
+     */
     static void install(Job job) throws ReflectiveOperationException {
         Protocol before = Protocols.known().stream()
                 .filter(known -> known.name().equals(job.scenario().protocol()))

@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Hunts mutants with one job and seed 1, and prints a tab-separated line for each: number, id, source line, change, settings,
- * outcome, seconds of processor time, runs, kind and subject of the symptom, and the result of a {@link CalmRun}.
+ * Hunts mutants with one job and seed 1, and prints a tab-separated line for each: number, id,
+ * source line, change, settings, outcome, seconds of processor time, runs, kind and subject of the
+ * symptom, and the result of a {@link CalmRun}.
  *
- * <p>The outcome is {@code found} or {@code survived}; {@code stuck} or {@code crashed} if the hunt itself gave no result; and
- * {@code missing} for an id that the half does not have.
+ * <p>The outcome is {@code found} or {@code survived}; {@code stuck} or {@code crashed} if the hunt
+ * itself gave no result; and {@code missing} for an id that the half does not have.
  */
 public final class Mutants {
 

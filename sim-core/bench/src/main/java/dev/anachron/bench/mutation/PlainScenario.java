@@ -6,7 +6,9 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A scenario without faults, with the settings and the keys of clients that switch some code on. */
+/**
+ * A scenario without faults, with the settings and the keys of clients that switch some code on.
+ */
 record PlainScenario(String protocol, String settings, String clients) implements Serializable {
 
     EditableScenario draft() {

@@ -12,7 +12,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Starts a {@link Worker} and limits its time from outside, since Java cannot stop a thread that loops. */
+/**
+ * Starts a {@link Worker} and limits its time from outside, since Java cannot stop a thread that
+ * loops.
+ */
 final class WorkerProcess implements AutoCloseable {
 
     /** For the run that is under way when the time ends, and for each later step. */
@@ -54,7 +57,10 @@ final class WorkerProcess implements AutoCloseable {
         }
     }
 
-    /** The cells of the result. The worker has ended afterwards if the mutant did not let it become idle. */
+    /**
+     * The cells of the result. The worker has ended afterwards if the mutant did not let it become
+     * idle.
+     */
     String run(Job job) throws IOException, InterruptedException {
         double begun = usedSeconds();
         jobs.writeObject(job);

@@ -39,7 +39,10 @@ public final class AmbiguousReads {
     /** The work for the views of all sessions together, of which there may be hundreds. */
     private static final long VIEWS_WORK = 300_000_000;
 
-    /** The dependencies after a plausible choice of the change that each ambiguous read of a register saw. */
+    /**
+     * The dependencies after a plausible choice of the change that each ambiguous read of a
+     * register saw.
+     */
     private static final Dependencies.Derivation<Optional<Dependencies>> CHOICE =
             deps -> Optional.ofNullable(byViews(deps.whole()))
                     .map(seen -> Dependencies.choosing(deps.history(), seen));
@@ -76,7 +79,10 @@ public final class AmbiguousReads {
                 () -> new Serializations(steps).all(goals.apply(deps.whole())));
     }
 
-    /** Tries to settle an undecided verdict by a search, unless the history is too long or versions are known. */
+    /**
+     * Tries to settle an undecided verdict by a search, unless the history is too long or versions
+     * are known.
+     */
     static Verdict settleBy(
             Dependencies deps, Verdict initial, @Nullable String doubt, Supplier<Verdict> search) {
         Verdict found = isWorthSearching(deps, initial, doubt) ? search.get() : initial;
@@ -120,7 +126,10 @@ public final class AmbiguousReads {
                 && deps.size() <= MAX_OPERATIONS;
     }
 
-    /** Maps the id of each operation to that of the change it saw, in one serialization per session. Null if a session has none. */
+    /**
+     * Maps the id of each operation to that of the change it saw, in one serialization per session.
+     * Null if a session has none.
+     */
     private static @Nullable Map<Integer, Integer> byViews(Dependencies whole) {
         Map<Integer, Integer> seen = new LinkedHashMap<>();
         long workLeft = VIEWS_WORK;

@@ -5,7 +5,9 @@ import dev.anachron.check.order.dependency.Dependencies;
 
 import java.util.List;
 
-/** What a session guarantee (Terry and others, 1994) demands of the changes that a read includes. */
+/**
+ * What a session guarantee (Terry and others, 1994) demands of the changes that a read includes.
+ */
 public enum Guarantee {
     /** A read includes the changes that the earlier reads of its client included. */
     MONOTONIC_READS,
@@ -16,7 +18,10 @@ public enum Guarantee {
     /** Some changes give the read's answer; nothing more is demanded. */
     WRITTEN_VALUES;
 
-    /** The serializations, one per session, that prove the guarantee. If one is missing, that refutes it only for registers. */
+    /**
+     * The serializations, one per session, that prove the guarantee. If one is missing, that
+     * refutes it only for registers.
+     */
     List<Serialization> views(Dependencies whole) {
         return switch (this) {
             case MONOTONIC_READS -> Serialization.ofReads(whole);

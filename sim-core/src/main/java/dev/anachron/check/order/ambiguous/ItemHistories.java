@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Divides the history of a set into one for each item, since changes of different items commute. */
+/**
+ * Divides the history of a set into one for each item, since changes of different items commute.
+ */
 public final class ItemHistories {
     private ItemHistories() {}
 
@@ -37,8 +39,9 @@ public final class ItemHistories {
     }
 
     /**
-     * The operations of each item. Leaves out a read that only repeats an earlier one of its client, if that one followed all the
-     * client's changes of the item and all its other answers about it.
+     * The operations of each item. Leaves out a read that only repeats an earlier one of its
+     * client, if that one followed all the client's changes of the item and all its other answers
+     * about it.
      */
     static Map<Value, List<Operation>> of(Dependencies set) {
         Map<Value, List<Operation>> byItem = new LinkedHashMap<>();

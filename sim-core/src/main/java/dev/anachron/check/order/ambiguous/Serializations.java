@@ -14,12 +14,18 @@ import dev.anachron.check.order.verdict.Witness;
 
 import java.util.List;
 
-/** Decides whether each {@link Serialization} exists, within one budget. It tries shortcuts for counters and sets before a general search. */
+/**
+ * Decides whether each {@link Serialization} exists, within one budget. It tries shortcuts for
+ * counters and sets before a general search.
+ */
 final class Serializations {
     static final Verdict FOUND = Verdict.valid("Some order of the changes explains the answers.");
     static final Verdict OPEN = Verdict.unknown("Undecided: the search reached its limit.");
 
-    /** Longer histories of a counter are judged by their sums alone, because a search does not help there. */
+    /**
+     * Longer histories of a counter are judged by their sums alone, because a search does not help
+     * there.
+     */
     private static final int MAX_COUNTER_SIZE = 100;
 
     /** The work of a search with few steps. It takes under a second, and at most 200 megabytes. */
@@ -32,7 +38,10 @@ final class Serializations {
     private long workLeft;
     private final WorkBudget itemsBudget = new WorkBudget(UniqueItems.WORK);
 
-    /** All serializations together may take twice the budget of one. Most histories that need more stay open anyway. */
+    /**
+     * All serializations together may take twice the budget of one. Most histories that need more
+     * stay open anyway.
+     */
     Serializations(long steps) {
         this.steps = steps;
         this.stepsLeft = 2 * steps;
@@ -92,7 +101,10 @@ final class Serializations {
                 : verdict;
     }
 
-    /** Runs one search. If it lets compare-and-sets of unknown outcome succeed at will, an order that it finds proves nothing. */
+    /**
+     * Runs one search. If it lets compare-and-sets of unknown outcome succeed at will, an order
+     * that it finds proves nothing.
+     */
     private Verdict searched(Serialization goal, boolean unknownSwaps) {
         WorkBudget work = new WorkBudget(Math.min(work(steps), workLeft));
         SerializationSearch search = new SerializationSearch(goal, unknownSwaps, work);

@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  * <p>If the view were required, one missing change would break all four guarantees.
  */
 public final class SessionSearch {
-    /** The steps of each search. The contents of objects show most breaches at once, and a search finds others only in short histories. */
+    /**
+     * The steps of each search. The contents of objects show most breaches at once, and a search
+     * finds others only in short histories.
+     */
     private static final long STEPS = 10_000;
 
     /** The operations in all serializations together, which bounds the time for long histories. */
@@ -40,7 +43,10 @@ public final class SessionSearch {
     private static final Verdict EXPLAINED =
             Verdict.valid("For every read, some allowed changes give its answer.");
 
-    /** Whether each session has a view in the order of all writers. Two guarantees share this search. */
+    /**
+     * Whether each session has a view in the order of all writers. Two guarantees share this
+     * search.
+     */
     private static final Dependencies.Derivation<Verdict> BY_WRITERS = deps ->
             new Serializations(AmbiguousReads.STEPS).all(Serialization.ofWrites(deps.whole()));
 
@@ -147,7 +153,10 @@ public final class SessionSearch {
         return null;
     }
 
-    /** Only monotonic reads relates reads to each other, so other breaches must show in a single one. */
+    /**
+     * Only monotonic reads relates reads to each other, so other breaches must show in a single
+     * one.
+     */
     private @Nullable Verdict judgeReads(Dependencies object, int[] reads, Serializations search) {
         operationsLeft -= cost(object);
         Verdict together = operationsLeft < 0
@@ -179,7 +188,10 @@ public final class SessionSearch {
                 .anyMatch(at -> !LaterChanges.isLater(deps, reads[at], reads[at - 1]));
     }
 
-    /** Overlapping reads need not include each other, so only a sequence of reads can show a breach. Each read is tried in one of these. */
+    /**
+     * Overlapping reads need not include each other, so only a sequence of reads can show a breach.
+     * Each read is tried in one of these.
+     */
     private @Nullable Verdict judgeSequences(
             Dependencies object, int[] reads, Serializations search) {
         BitSet tried = new BitSet();

@@ -20,7 +20,10 @@ public final class ChangesByChain {
 
     /** By slot, how many of its changes the last lookup found. */
     private final int[] hint;
-    /** By slot, the place that the last lookup returned and the place of the next change. Lookups between the two return the same place. */
+    /**
+     * By slot, the place that the last lookup returned and the place of the next change. Lookups
+     * between the two return the same place.
+     */
     private final int[] since;
 
     private final int[] until;

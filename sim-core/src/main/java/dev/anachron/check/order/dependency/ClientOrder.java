@@ -14,8 +14,8 @@ import java.util.function.IntUnaryOperator;
  * The order of each client's operations over all its connections: one precedes another if it was
  * answered before the other began. Callers must not modify the arrays that they get.
  *
- * <p>If many operations overlap, an edge for each pair would take quadratic memory. So edges meet in
- * <i>junctions</i>, which are nodes of a graph but no operations:
+ * <p>If many operations overlap, an edge for each pair would take quadratic memory. So edges meet
+ * in <i>junctions</i>, which are nodes of a graph but no operations:
  *
  * <pre>
  *   c     |--- a ---|   |--- d ---|           a ─┐     ┌─▶ d
@@ -121,7 +121,10 @@ public final class ClientOrder {
         return anyOpen;
     }
 
-    /** A client's steps in order: {@code i} where operation i begins, and the negative {@code ~i} where it is answered. */
+    /**
+     * A client's steps in order: {@code i} where operation i begins, and the negative {@code ~i}
+     * where it is answered.
+     */
     public int[] steps(int clientIndex) {
         return steps[clientIndex];
     }
@@ -164,12 +167,16 @@ public final class ClientOrder {
         return lastAnswer[client[operation]][answerStep[operation]];
     }
 
-    /** Adds paths from each operation of an open client to those that it precedes, if both match. */
+    /**
+     * Adds paths from each operation of an open client to those that it precedes, if both match.
+     */
     public void linkOpen(Graph graph, IntPredicate both) {
         linkOpen(graph, _ -> 0, both, both);
     }
 
-    /** Calls {@link #link} for all open clients. The order of the others is that of their chains. */
+    /**
+     * Calls {@link #link} for all open clients. The order of the others is that of their chains.
+     */
     public void linkOpen(Graph graph, IntUnaryOperator group, IntPredicate from, IntPredicate to) {
         for (int clientIndex = 0; clientIndex < steps.length; clientIndex++) {
             if (overlaps[clientIndex]) {
@@ -203,7 +210,10 @@ public final class ClientOrder {
         }
     }
 
-    /** While {@link #link} passes a client's steps: the graph node that comes after all answers of one group so far. */
+    /**
+     * While {@link #link} passes a client's steps: the graph node that comes after all answers of
+     * one group so far.
+     */
     private final class Latest {
         private int node = NONE;
         private int lastAnswered = NONE;

@@ -82,7 +82,10 @@ public final class Dependencies {
     private final ClientOrder clientOrder;
     private final int[] previousChange;
 
-    /** The order of the store as edges: the change in {@code storeBefore} precedes that in {@code storeAfter}. */
+    /**
+     * The order of the store as edges: the change in {@code storeBefore} precedes that in
+     * {@code storeAfter}.
+     */
     public final int[] storeBefore;
 
     public final int[] storeAfter;
@@ -94,7 +97,10 @@ public final class Dependencies {
     private final Map<Derivation<?>, Object> sharedResults = new LinkedHashMap<>();
     private @Nullable ChangesByChain writers;
 
-    /** A way to compute something from dependencies. Each should be a constant, since it is the key of its result. */
+    /**
+     * A way to compute something from dependencies. Each should be a constant, since it is the key
+     * of its result.
+     */
     public interface Derivation<T> {
         T from(Dependencies deps);
     }
@@ -134,7 +140,10 @@ public final class Dependencies {
         this.previousChange = previousChanges();
     }
 
-    /** Appends each operation to its connection's chain, but moves one of unknown outcome to a new chain. */
+    /**
+     * Appends each operation to its connection's chain, but moves one of unknown outcome to a new
+     * chain.
+     */
     private int[][] buildChains() {
         List<IntList> all = new ArrayList<>();
         while (all.size() < sessions) {
@@ -154,7 +163,10 @@ public final class Dependencies {
         return all.stream().map(IntList::toArray).toArray(int[][]::new);
     }
 
-    /** Puts the operations that set the initial contents before every chain, even for models without real time. */
+    /**
+     * Puts the operations that set the initial contents before every chain, even for models without
+     * real time.
+     */
     private void beginAfterContents() {
         int contents = 0;
         while (contents < size() && operations[contents].process() == Operation.BEFORE_ALL) {
@@ -184,7 +196,9 @@ public final class Dependencies {
         return previous;
     }
 
-    /** The last change of the same object that the client made before a change of unknown outcome. */
+    /**
+     * The last change of the same object that the client made before a change of unknown outcome.
+     */
     private int changeBefore(int unknown) {
         return lastUpTo(after[unknown], i -> change[i] && object[i] == object[unknown]);
     }
@@ -194,7 +208,10 @@ public final class Dependencies {
         return run.answer(QUESTION);
     }
 
-    /** The dependencies that the answers alone tell, including the changes of unknown outcome that no operation is known to have seen. */
+    /**
+     * The dependencies that the answers alone tell, including the changes of unknown outcome that
+     * no operation is known to have seen.
+     */
     public static Dependencies whole(History history) {
         return new Dependencies(SourceFinder.keepingUnseen(history));
     }
@@ -257,7 +274,8 @@ public final class Dependencies {
     }
 
     /**
-     * The dependencies without versions, after a choice for the answers that do not tell which change they saw.
+     * The dependencies without versions, after a choice for the answers that do not tell which
+     * change they saw.
      *
      * @param seen from an operation to the change that it saw, both by their numbers in the history
      */
@@ -289,7 +307,9 @@ public final class Dependencies {
         return false;
     }
 
-    /** Whether the versions of a run tell all that the answers about counters, lists and sets do. */
+    /**
+     * Whether the versions of a run tell all that the answers about counters, lists and sets do.
+     */
     public boolean versionsGiveSums() {
         return sumsByStore() && storeGivesSums();
     }
@@ -304,7 +324,10 @@ public final class Dependencies {
         return run.history();
     }
 
-    /** How the store's versions are written. Finding that out reads the trace, so only the sentence of a violation asks. */
+    /**
+     * How the store's versions are written. Finding that out reads the trace, so only the sentence
+     * of a violation asks.
+     */
     public VersionNotation notation() {
         return Timestamps.notation(run.trace());
     }
@@ -331,7 +354,10 @@ public final class Dependencies {
         return sessions;
     }
 
-    /** The operations of each connection in order, then one chain for each change of unknown outcome. */
+    /**
+     * The operations of each connection in order, then one chain for each change of unknown
+     * outcome.
+     */
     public int[][] chains() {
         return chains;
     }
@@ -350,7 +376,10 @@ public final class Dependencies {
         return place[index] > 1 ? chains[chain[index]][place[index] - 2] : NONE;
     }
 
-    /** The last match in a chain, up to and including an operation; {@link #NONE} if either is missing. */
+    /**
+     * The last match in a chain, up to and including an operation; {@link #NONE} if either is
+     * missing.
+     */
     public int lastUpTo(int index, IntPredicate matches) {
         int found = index;
         while (found >= 0 && !matches.test(found)) {
@@ -379,7 +408,10 @@ public final class Dependencies {
         return kinds.length;
     }
 
-    /** Whether every change of the object adds an element: to a set, or to the end of a list or a text. */
+    /**
+     * Whether every change of the object adds an element: to a set, or to the end of a list or a
+     * text.
+     */
     public boolean growsOnly(int object) {
         return kind(object).hasItems() && kind(object).grows();
     }
@@ -427,12 +459,18 @@ public final class Dependencies {
         return source[index];
     }
 
-    /** Whether it is certain which single change the operation saw, or that it saw the initial state. */
+    /**
+     * Whether it is certain which single change the operation saw, or that it saw the initial
+     * state.
+     */
     public boolean binds(int index) {
         return source[index] >= 0 || source[index] == Source.INITIAL;
     }
 
-    /** Whether a read found nothing, although some change of the object had been invoked before it returned. */
+    /**
+     * Whether a read found nothing, although some change of the object had been invoked before it
+     * returned.
+     */
     public boolean missed(int read) {
         boolean nothing = source[read] == Source.INITIAL
                 || (source[read] == Source.SHOWN && shown[read].length == 0);
@@ -451,7 +489,10 @@ public final class Dependencies {
         return source[index] == Source.SHOWN;
     }
 
-    /** The changes that a read of a list, a text or a set saw, in the order of its answer; empty for others. */
+    /**
+     * The changes that a read of a list, a text or a set saw, in the order of its answer; empty for
+     * others.
+     */
     public int[] shown(int index) {
         return source[index] == Source.SHOWN ? shown[index] : NOTHING;
     }
@@ -486,7 +527,10 @@ public final class Dependencies {
         return false;
     }
 
-    /** For a change of unknown outcome, its connection's last operation before it; {@link #NONE} for all others. */
+    /**
+     * For a change of unknown outcome, its connection's last operation before it; {@link #NONE} for
+     * all others.
+     */
     public int after(int index) {
         return after[index];
     }

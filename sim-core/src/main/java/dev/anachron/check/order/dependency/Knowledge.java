@@ -30,7 +30,9 @@ public record Knowledge(
         return ofSources() == null ? ofRefusals : ofSources();
     }
 
-    /** The doubt for models to which refused compare-and-sets do not matter; null if there is none. */
+    /**
+     * The doubt for models to which refused compare-and-sets do not matter; null if there is none.
+     */
     public @Nullable String ofSources() {
         return ofReads == null ? ofChanges : ofReads;
     }

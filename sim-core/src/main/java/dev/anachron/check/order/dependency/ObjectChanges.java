@@ -19,9 +19,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** An index of the changes of one object, in which {@link SourceFinder} looks up the change behind a value or a version. */
+/**
+ * An index of the changes of one object, in which {@link SourceFinder} looks up the change behind a
+ * value or a version.
+ */
 final class ObjectChanges {
-    /** The result of a lookup if several changes left the value. It differs from all constants of {@link Source}. */
+    /**
+     * The result of a lookup if several changes left the value. It differs from all constants of
+     * {@link Source}.
+     */
     static final int AMBIGUOUS = -5;
 
     private final Map<Value, Integer> byValue = new LinkedHashMap<>();
@@ -71,7 +77,10 @@ final class ObjectChanges {
         return kind instanceof ObjectKind.Register;
     }
 
-    /** The elements of an object that only grows, if its reads tell which changes they saw; otherwise null. */
+    /**
+     * The elements of an object that only grows, if its reads tell which changes they saw;
+     * otherwise null.
+     */
     @Nullable
     SeenElements elements() {
         return elements.areToldByReads() ? elements : null;
@@ -98,7 +107,10 @@ final class ObjectChanges {
         return byValue.getOrDefault(value, Source.THIN_AIR);
     }
 
-    /** The first of several changes that left a value, if a reader made all of them after its read; else {@link #AMBIGUOUS}. */
+    /**
+     * The first of several changes that left a value, if a reader made all of them after its read;
+     * else {@link #AMBIGUOUS}.
+     */
     int onlyAfter(Operation read, Value value, List<Operation> operations) {
         int first = byValue.getOrDefault(value, Source.INITIAL);
         boolean later = first >= 0

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record RepeatedChange(int change, int later, int seen) {
     /**
-     * Finds the first read that returned a change under a newer version than that of its client's next
-     * change. A version that another change got does not count: some replicas answer with the newest
-     * version that they know, whichever value they keep. Null if there is no such read.
+     * Finds the first read that returned a change under a newer version than that of its client's
+     * next change. A version that another change got does not count: some replicas answer with the
+     * newest version that they know, whichever value they keep. Null if there is no such read.
      */
     public static @Nullable RepeatedChange firstIn(Dependencies deps) {
         if (!deps.knowledge().byStore()) {
@@ -54,7 +54,10 @@ public record RepeatedChange(int change, int later, int seen) {
         return null;
     }
 
-    /** Notes for each change the first acknowledged one of its object that the client began after the answer. */
+    /**
+     * Notes for each change the first acknowledged one of its object that the client began after
+     * the answer.
+     */
     private static void findNext(Dependencies deps, int client, int[] next) {
         Map<Integer, IntList> waiting = new LinkedHashMap<>();
         for (int step : deps.clientOrder().steps(client)) {

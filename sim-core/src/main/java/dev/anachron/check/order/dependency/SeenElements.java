@@ -34,7 +34,10 @@ public final class SeenElements {
         this.kind = kind;
     }
 
-    /** The operations on a text, with the list of its appended parts as the answer of each read that tells them. */
+    /**
+     * The operations on a text, with the list of its appended parts as the answer of each read that
+     * tells them.
+     */
     public static List<Operation> withSplitReads(List<Operation> operations, ObjectKind kind) {
         SeenElements parts = new SeenElements(kind);
         IntStream.range(0, operations.size())
@@ -92,7 +95,10 @@ public final class SeenElements {
                 : key + " does not only grow, so reads of it do not tell which changes they saw.";
     }
 
-    /** Whether no appended text is the beginning of another one, so that a text can be split in only one way. */
+    /**
+     * Whether no appended text is the beginning of another one, so that a text can be split in only
+     * one way.
+     */
     private boolean splitsUniquely() {
         if (splitsUniquely == null) {
             String before = null;
@@ -106,7 +112,10 @@ public final class SeenElements {
         return splitsUniquely;
     }
 
-    /** The changes that a read shows, in the order of its answer; null if no changes produce this answer. */
+    /**
+     * The changes that a read shows, in the order of its answer; null if no changes produce this
+     * answer.
+     */
     int @Nullable [] shown(Value answer) {
         if (Value.isEmpty(answer)) {
             return new int[0];

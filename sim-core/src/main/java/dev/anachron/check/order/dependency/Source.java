@@ -1,8 +1,13 @@
 package dev.anachron.check.order.dependency;
 
-/** The source of an operation is the number of the change that it saw, or one of these negative numbers. */
+/**
+ * The source of an operation is the number of the change that it saw, or one of these negative
+ * numbers.
+ */
 public final class Source {
-    /** No operation. A plain change has this source, since its answer depends on no other change. */
+    /**
+     * No operation. A plain change has this source, since its answer depends on no other change.
+     */
     public static final int NONE = -1;
 
     /** The source of a read that found the initial state. */

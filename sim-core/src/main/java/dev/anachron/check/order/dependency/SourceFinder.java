@@ -34,7 +34,9 @@ final class SourceFinder {
     final List<ObjectChanges> byObject = new ArrayList<>();
     final StoreOrder storeOrder = new StoreOrder();
 
-    /** The operations that constrain an order. Their places here index the following four fields. */
+    /**
+     * The operations that constrain an order. Their places here index the following four fields.
+     */
     final List<Operation> kept = new ArrayList<>();
 
     final IntList object = new IntList();
@@ -46,12 +48,16 @@ final class SourceFinder {
     private final boolean byStore;
     private final Map<String, Integer> objectNumbers = new LinkedHashMap<>();
 
-    /** From an ambiguous operation to the change that it saw, both by their numbers in the history. */
+    /**
+     * From an ambiguous operation to the change that it saw, both by their numbers in the history.
+     */
     private final Map<Integer, Integer> chosen;
 
     private final Map<Integer, Integer> byId = new LinkedHashMap<>();
 
-    /** Whether some failed condition has a version. If so, one without a version has found nothing. */
+    /**
+     * Whether some failed condition has a version. If so, one without a version has found nothing.
+     */
     private boolean refusalsHaveVersions;
 
     // What becomes the Knowledge.
@@ -72,7 +78,9 @@ final class SourceFinder {
         findSources();
     }
 
-    /** @param byStore whether the versions of the run explain its answers, so that they may be used */
+    /**
+     * @param byStore whether the versions of the run explain its answers, so that they may be used
+     */
     static SourceFinder of(Dossier run, boolean byStore) {
         SourceFinder found =
                 new SourceFinder(run, VersionOrder.of(run), byStore, Collections.emptyMap());
@@ -94,7 +102,10 @@ final class SourceFinder {
         return found;
     }
 
-    /** Uses only the answers, and keeps changes of unknown outcome even if no operation is known to have seen them. */
+    /**
+     * Uses only the answers, and keeps changes of unknown outcome even if no operation is known to
+     * have seen them.
+     */
     static SourceFinder keepingUnseen(History history) {
         SourceFinder found = new SourceFinder(
                 Dossier.of(history), VersionOrder.ofLog(), false, Collections.emptyMap());
@@ -215,7 +226,10 @@ final class SourceFinder {
         return underWay >= 0 ? underWay : source[read];
     }
 
-    /** False for siblings (concurrent values) that were all written, since they are not one list or set whose changes could be named. */
+    /**
+     * False for siblings (concurrent values) that were all written, since they are not one list or
+     * set whose changes could be named.
+     */
     private static boolean mayShowChanges(Operation read, SeenElements elements) {
         return !(read.value() instanceof Value.Siblings siblings
                 && siblings.values().stream().allMatch(value -> elements.shown(value) != null));
@@ -328,7 +342,9 @@ final class SourceFinder {
         return Source.UNKNOWN;
     }
 
-    /** Drops changes of unknown outcome that no operation saw, since they may never have happened. */
+    /**
+     * Drops changes of unknown outcome that no operation saw, since they may never have happened.
+     */
     private void dropUnseen() {
         boolean[] seen = new boolean[kept.size()];
         for (int i = 0; i < source.length; i++) {
@@ -374,7 +390,10 @@ final class SourceFinder {
         kept.addAll(remaining);
     }
 
-    /** A conditional change of unknown outcome did take effect if an operation saw it. What it found before is uncertain. */
+    /**
+     * A conditional change of unknown outcome did take effect if an operation saw it. What it found
+     * before is uncertain.
+     */
     private void doubtUnknownChanges() {
         for (int i = 0; i < source.length; i++) {
             Operation operation = kept.get(i);
@@ -384,7 +403,10 @@ final class SourceFinder {
         }
     }
 
-    /** Fills {@link #storeOrder}. A change without a version of its own has the version under which a read saw it. */
+    /**
+     * Fills {@link #storeOrder}. A change without a version of its own has the version under which
+     * a read saw it.
+     */
     private void orderByVersions() {
         Version[] known = new Version[kept.size()];
         Arrays.fill(known, Version.NONE);

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The {@link VersionOrder} of changes as edges, each from a change to a later one of its object. */
+/**
+ * The {@link VersionOrder} of changes as edges, each from a change to a later one of its object.
+ */
 final class StoreOrder {
     final IntList before = new IntList();
     final IntList after = new IntList();
@@ -31,7 +33,10 @@ final class StoreOrder {
         }
     }
 
-    /** When logs have diverged, an entry comes after those at earlier positions whose epoch is not later. */
+    /**
+     * When logs have diverged, an entry comes after those at earlier positions whose epoch is not
+     * later.
+     */
     private void addLogs(List<Integer> changes, Version[] versions) {
         SortedMap<Long, Integer> lastOfEpoch = new TreeMap<>();
         for (int change : changes) {

@@ -27,7 +27,10 @@ public final class UnansweredChanges {
     /** The run in which each unanswered change of a register either has a version or has failed. */
     public static final Dossier.Question<Dossier> GUESSED = UnansweredChanges::guessed;
 
-    /** The changes that are not placed yet, by the value that they leave. The earliest fits most places. */
+    /**
+     * The changes that are not placed yet, by the value that they leave. The earliest fits most
+     * places.
+     */
     private final Map<@Nullable Value, List<Operation>> unplaced = new LinkedHashMap<>();
 
     /** The values that an answer shows the register to have had. */
@@ -108,8 +111,9 @@ public final class UnansweredChanges {
     }
 
     /**
-     * A value that an unanswered change can leave now, and that fails these conditions. The best is one that the next
-     * change expects. The worst is one that other answers show, since its change is needed there.
+     * A value that an unanswered change can leave now, and that fails these conditions. The best is
+     * one that the next change expects. The worst is one that other answers show, since its change
+     * is needed there.
      */
     private @Nullable Value valueThatRefuses(List<Operation> refusals, List<Operation> next) {
         List<@Nullable Value> expected = next.stream().map(Effect::expected).toList();

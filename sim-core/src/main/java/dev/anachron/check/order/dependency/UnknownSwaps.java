@@ -51,7 +51,10 @@ final class UnknownSwaps {
         return any ? new UnknownSwaps(history).impossible() : new LinkedHashSet<>();
     }
 
-    /** Follows each possible change to the conditional changes that its value enables. Those never reached are impossible. */
+    /**
+     * Follows each possible change to the conditional changes that its value enables. Those never
+     * reached are impossible.
+     */
     private Set<Integer> impossible() {
         while (!possible.isEmpty() && !doubtful.isEmpty()) {
             Operation change = possible.remove();

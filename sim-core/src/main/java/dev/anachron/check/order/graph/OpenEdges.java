@@ -5,7 +5,9 @@ import dev.anachron.check.IntList;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
-/** For a search that places operations one by one: how many predecessors each is still waiting for. */
+/**
+ * For a search that places operations one by one: how many predecessors each is still waiting for.
+ */
 public final class OpenEdges {
     private final Order order;
     private final Incidence out;
@@ -43,7 +45,10 @@ public final class OpenEdges {
         count(operation, 1, changed);
     }
 
-    /** Adds {@code delta} to the count of each successor. A junction, a node that is no operation, is placed once it waits for nothing. */
+    /**
+     * Adds {@code delta} to the count of each successor. A junction, a node that is no operation,
+     * is placed once it waits for nothing.
+     */
     private void count(int operation, int delta, IntConsumer changed) {
         if (order.next(operation) >= 0) {
             waitingFor[order.next(operation)] += delta;

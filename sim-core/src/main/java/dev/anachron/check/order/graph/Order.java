@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The nodes of the graph are the operations, and then the junctions of {@link ClientOrder}.
  */
 public final class Order {
-    /** The reason of an edge that needs none: one operation saw the other, or the store applied them in this order. */
+    /**
+     * The reason of an edge that needs none: one operation saw the other, or the store applied them
+     * in this order.
+     */
     public static final int GIVEN = -1;
 
     /** The reason of an edge that follows from a client's own order. */
@@ -87,7 +90,9 @@ public final class Order {
         return new Order(deps, everything(deps.size()), true);
     }
 
-    /** All operations, each after the previous one of its session and after the change that it saw. */
+    /**
+     * All operations, each after the previous one of its session and after the change that it saw.
+     */
     public static Order causal(Dependencies deps) {
         Order order = ofSessions(deps);
         for (int i = 0; i < deps.size(); i++) {
@@ -115,7 +120,10 @@ public final class Order {
         return all;
     }
 
-    /** The view of one client: its own operations and the changes of all others, each session in order. */
+    /**
+     * The view of one client: its own operations and the changes of all others, each session in
+     * order.
+     */
     public static Order ofView(Dependencies deps, int client) {
         int[] ofClient = deps.clientOrder().select(client, _ -> true);
         boolean[] within = deps.change.clone();
@@ -168,8 +176,8 @@ public final class Order {
     }
 
     /**
-     * Adds the store's order of the changes of counters, lists and sets: a read of these returns the
-     * result of all changes before it, not only of the last one.
+     * Adds the store's order of the changes of counters, lists and sets: a read of these returns
+     * the result of all changes before it, not only of the last one.
      */
     public Order withSums() {
         return withStore(object -> !deps.isRegister(object));
@@ -184,7 +192,10 @@ public final class Order {
         return this;
     }
 
-    /** Adds the order in which each client changed each object, but no order between different objects. */
+    /**
+     * Adds the order in which each client changed each object, but no order between different
+     * objects.
+     */
     public Order withObjects() {
         return withObjects(object -> true);
     }
@@ -201,7 +212,10 @@ public final class Order {
         return this;
     }
 
-    /** Puts what an open client has read before its later operations. A conditional change counts as a read of the change that it found. */
+    /**
+     * Puts what an open client has read before its later operations. A conditional change counts as
+     * a read of the change that it found.
+     */
     public Order withReadsOfOpenClients() {
         deps.clientOrder().linkOpen(ownEdges(), _ -> 0, i -> !deps.isChange(i), _ -> true);
         for (int client = 0; client < deps.clientOrder().clients(); client++) {
@@ -212,7 +226,10 @@ public final class Order {
         return this;
     }
 
-    /** Puts the change that a conditional change found before the client's later operations. A step {@code ~i} is the answer of i. */
+    /**
+     * Puts the change that a conditional change found before the client's later operations. A step
+     * {@code ~i} is the answer of i.
+     */
     private void linkFoundChanges(int[] steps) {
         int latest = Dependencies.NONE;
         for (int step : steps) {
@@ -264,7 +281,10 @@ public final class Order {
         junctions += other.junctions;
     }
 
-    /** The number that a node of another order gets in this one: its junctions come after those of this order. */
+    /**
+     * The number that a node of another order gets in this one: its junctions come after those of
+     * this order.
+     */
     private int shifted(int node) {
         return isJunction(node) ? node + junctions : node;
     }
@@ -325,7 +345,9 @@ public final class Order {
         return sessions && within[operation];
     }
 
-    /** The previous operation of its session in this order; {@link Dependencies#NONE} for the first. */
+    /**
+     * The previous operation of its session in this order; {@link Dependencies#NONE} for the first.
+     */
     public int previous(int node) {
         return isJunction(node) ? Dependencies.NONE : previous[node];
     }
@@ -354,7 +376,9 @@ public final class Order {
         return sorted(members, successors, from, to);
     }
 
-    /** Sorts the operations {@code within} by their successors in a session and by further edges. */
+    /**
+     * Sorts the operations {@code within} by their successors in a session and by further edges.
+     */
     public static int @Nullable [] sorted(boolean[] within, int[] next, IntList from, IntList to) {
         int size = within.length;
         Incidence out = new Incidence(size, from);

@@ -70,7 +70,10 @@ public final class ShortestCycle {
         return best;
     }
 
-    /** Whether to search from this edge. Edges of junctions and of an open client's own order form no cycle by themselves. */
+    /**
+     * Whether to search from this edge. Edges of junctions and of an open client's own order form
+     * no cycle by themselves.
+     */
     private boolean mayStart(int edge) {
         ClientOrder clients = order.dependencies().clientOrder();
         int from = order.from(edge);
@@ -97,9 +100,9 @@ public final class ShortestCycle {
     }
 
     /**
-     * The edges from which to look for a cycle. The edges of one cycle come first, so that the search
-     * finds at least this one. Then come all others between operations that may be on a cycle:
-     * edges with a reason before edges without, and later edges before earlier ones.
+     * The edges from which to look for a cycle. The edges of one cycle come first, so that the
+     * search finds at least this one. Then come all others between operations that may be on a
+     * cycle: edges with a reason before edges without, and later edges before earlier ones.
      */
     private static int[] candidates(Order order) {
         boolean[] onCycle = onCycles(order);
@@ -115,7 +118,10 @@ public final class ShortestCycle {
         return found.toArray();
     }
 
-    /** Walks backwards from edge to edge until it reaches an operation for the second time. The edges since the first time are a cycle. */
+    /**
+     * Walks backwards from edge to edge until it reaches an operation for the second time. The
+     * edges since the first time are a cycle.
+     */
     private static IntList someCycle(Order order, boolean[] onCycle) {
         Incidence in = order.byEnd();
         int[] visit = new int[onCycle.length];
@@ -165,7 +171,10 @@ public final class ShortestCycle {
         return remaining;
     }
 
-    /** Repeatedly removes the nodes without a predecessor if {@code forward}, or else those without a successor. */
+    /**
+     * Repeatedly removes the nodes without a predecessor if {@code forward}, or else those without
+     * a successor.
+     */
     private static void removeLooseEnds(
             Order order, boolean[] remaining, Incidence towards, boolean forward, Incidence away) {
         int size = remaining.length;
@@ -202,14 +211,20 @@ public final class ShortestCycle {
         }
     }
 
-    /** The shortest path between two operations over the first {@code edges} edges of an order; null if there is none. */
+    /**
+     * The shortest path between two operations over the first {@code edges} edges of an order; null
+     * if there is none.
+     */
     public static @Nullable List<PathStep> path(Order order, int from, int to, int edges) {
         ShortestCycle search = new ShortestCycle(order);
         List<PathStep> steps = search.path(from, to, edges, Integer.MAX_VALUE);
         return steps == null ? null : search.withoutJunctions(steps);
     }
 
-    /** A breadth-first search in which steps within a session cost nothing, because the explanation shows them as one step. */
+    /**
+     * A breadth-first search in which steps within a session cost nothing, because the explanation
+     * shows them as one step.
+     */
     private @Nullable List<PathStep> path(int from, int to, int edges, int limit) {
         IntList touched = new IntList();
         Deque<Integer> queue = new ArrayDeque<>();

@@ -88,7 +88,10 @@ public final class InterleavingSearch {
         }
     }
 
-    /** The budget for a history. Each step forward looks at all connections, of which open clients have many. */
+    /**
+     * The budget for a history. Each step forward looks at all connections, of which open clients
+     * have many.
+     */
     public static long budget(Dependencies deps, long least) {
         int connections = deps.clientOrder().anyOpen() ? deps.chains().length : 0;
         return least + (STEPS_PER_OPERATION + connections) * deps.size();

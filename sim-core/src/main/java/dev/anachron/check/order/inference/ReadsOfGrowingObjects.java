@@ -23,10 +23,14 @@ import org.jspecify.annotations.Nullable;
  *   c4   read l → [a, b]         a before b, b before c4's read, c4's read before c
  * </pre>
  *
- * The edges of the reads determine everything: if they form no cycle, a view exists, and no search is needed.
+ * The edges of the reads determine everything: if they form no cycle, a view exists, and no search
+ * is needed.
  */
 public final class ReadsOfGrowingObjects {
-    /** If a read shows changes of more chains, its edges meet in a junction, since an edge for each pair would take too much memory. */
+    /**
+     * If a read shows changes of more chains, its edges meet in a junction, since an edge for each
+     * pair would take too much memory.
+     */
     private static final int MAX_DIRECT_CHAINS = 4;
 
     private final Order order;
@@ -48,7 +52,10 @@ public final class ReadsOfGrowingObjects {
         return deps.select(deps::shows);
     }
 
-    /** Puts each read before the changes that it lacks. The order must already have each read after the changes that it shows. */
+    /**
+     * Puts each read before the changes that it lacks. The order must already have each read after
+     * the changes that it shows.
+     */
     public static void around(Order order, int[] reads) {
         new ReadsOfGrowingObjects(order).beforeLacking(reads, null);
     }
@@ -66,7 +73,9 @@ public final class ReadsOfGrowingObjects {
         }
     }
 
-    /** Puts each read before the changes that it lacks; with clocks, only before those in its past. */
+    /**
+     * Puts each read before the changes that it lacks; with clocks, only before those in its past.
+     */
     private void beforeLacking(int[] reads, @Nullable Clocks clocks) {
         for (int read : reads) {
             markShown(read);
@@ -118,7 +127,10 @@ public final class ReadsOfGrowingObjects {
         }
     }
 
-    /** Puts the changes that each read shows before those that it lacks. This is for an order that does not contain the reads. */
+    /**
+     * Puts the changes that each read shows before those that it lacks. This is for an order that
+     * does not contain the reads.
+     */
     public static void between(Order order, int[] reads) {
         ReadsOfGrowingObjects edges = new ReadsOfGrowingObjects(order);
         int[] last = new int[order.dependencies().chains().length];

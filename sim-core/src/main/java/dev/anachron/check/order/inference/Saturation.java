@@ -46,7 +46,10 @@ public final class Saturation {
     private final int[] reads;
     private final boolean bothWays;
 
-    /** By read, the client's last read of the same object that was answered before it began; empty if there are few slots. */
+    /**
+     * By read, the client's last read of the same object that was answered before it began; empty
+     * if there are few slots.
+     */
     private final int[] lastRead;
 
     /** The result of {@link #run}. */

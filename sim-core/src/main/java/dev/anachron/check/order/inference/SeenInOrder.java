@@ -53,7 +53,9 @@ public final class SeenInOrder {
                 && seen.fitsSessions(run.history().operations());
     }
 
-    /** Returns false if logs have diverged, or if the value of a version does not give an answer. */
+    /**
+     * Returns false if logs have diverged, or if the value of a version does not give an answer.
+     */
     private boolean addObject(List<Operation> ofObject) {
         Map<Version, Operation> writes = new LinkedHashMap<>();
         Map<Version, Operation> replacedBy = new LinkedHashMap<>();
@@ -84,7 +86,9 @@ public final class SeenInOrder {
         return true;
     }
 
-    /** Whether an operation does what its outcome says, right after this write or at the very start. */
+    /**
+     * Whether an operation does what its outcome says, right after this write or at the very start.
+     */
     private static boolean fits(Operation operation, @Nullable Operation write) {
         Value held = write == null ? Value.NIL : Objects.requireNonNull(Effect.of(write));
         return operation.isRead()

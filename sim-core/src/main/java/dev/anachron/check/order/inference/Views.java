@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * Sessions are judged separately. One pass takes the length of the session times the number of
  * chains, and two passes are usually enough.
  *
- * <p>An open client has one view for all its connections. Its overlapping operations are first tried
- * in the order of their answers. If that fails, a search tries the other orders.
+ * <p>An open client has one view for all its connections. Its overlapping operations are first
+ * tried in the order of their answers. If that fails, a search tries the other orders.
  */
 public final class Views {
     private static final String TOOK_TOO_LONG =
@@ -74,7 +74,9 @@ public final class Views {
     /** By operation of that client, its index in {@link #session}. */
     private final int[] index;
 
-    /** By place in the session, that of the last earlier read of the same object; negative for none. */
+    /**
+     * By place in the session, that of the last earlier read of the same object; negative for none.
+     */
     private int[] lastRead = {};
 
     /** The chains of that client's connections, as a list and by chain. */
@@ -82,16 +84,25 @@ public final class Views {
 
     private final boolean[] isOwn;
 
-    /** By operation, one more than {@link #ownBefore}; 0 until that is asked. Only for an open client. */
+    /**
+     * By operation, one more than {@link #ownBefore}; 0 until that is asked. Only for an open
+     * client.
+     */
     private int[] knownBefore = {};
 
     private long searchSize;
     /** By place in the session, the past of a read when it was last judged. */
     private int[][] judgedPasts = {};
 
-    /** By place in the session, the first operation after the change that the read saw, when it was last judged. */
+    /**
+     * By place in the session, the first operation after the change that the read saw, when it was
+     * last judged.
+     */
     private int[] judgedSince = {};
-    /** The edges found: each change in {@code before} comes before the one that the read at the same index saw. */
+    /**
+     * The edges found: each change in {@code before} comes before the one that the read at the same
+     * index saw.
+     */
     private final IntList before = new IntList();
 
     private final IntList reads = new IntList();
@@ -232,7 +243,10 @@ public final class Views {
         return ranks;
     }
 
-    /** Finds the past of each operation of a session. Whether the edges found form a cycle is checked later, by {@link #fitsOneOrder}. */
+    /**
+     * Finds the past of each operation of a session. Whether the edges found form a cycle is
+     * checked later, by {@link #fitsOneOrder}.
+     */
     private SearchResult judge(int client) {
         lineUp(client);
         for (int at = 0; at < session.length; at++) {
@@ -264,7 +278,10 @@ public final class Views {
         return SearchResult.FITS;
     }
 
-    /** Puts a client's operations in the order of their answers, but an own change before the read that saw it. */
+    /**
+     * Puts a client's operations in the order of their answers, but an own change before the read
+     * that saw it.
+     */
     private void lineUp(int client) {
         ClientOrder clients = deps.clientOrder();
         int[] answers = clients.answers(client);
@@ -300,7 +317,10 @@ public final class Views {
         }
     }
 
-    /** How many operations at the start of {@link #session} it takes to include all of them that precede this operation. */
+    /**
+     * How many operations at the start of {@link #session} it takes to include all of them that
+     * precede this operation.
+     */
     private int ownBefore(int operation) {
         if (knownBefore.length > 0 && knownBefore[operation] > 0) {
             return knownBefore[operation] - 1;
@@ -400,7 +420,10 @@ public final class Views {
         return raised;
     }
 
-    /** Whether an earlier read already puts a change before the one that it saw, which needs no second edge. */
+    /**
+     * Whether an earlier read already puts a change before the one that it saw, which needs no
+     * second edge.
+     */
     private boolean wasOverwritten(int change, int at) {
         int chain = deps.chain(change);
         return at >= 0
@@ -442,7 +465,10 @@ public final class Views {
         return at == 0 || isOwn[chain] || pasts[at - 1][chain] < deps.place(change);
     }
 
-    /** Adds a change and its past to the pasts of some of the session's operations. False if the change comes after one of these. */
+    /**
+     * Adds a change and its past to the pasts of some of the session's operations. False if the
+     * change comes after one of these.
+     */
     @SuppressWarnings("ReferenceEquality") // the very same object is meant
     private boolean raise(int from, int until, int change) {
         raisedNow = 0;

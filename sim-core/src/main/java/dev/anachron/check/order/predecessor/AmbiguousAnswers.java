@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Works out, for {@link Propagation}, which changes an ambiguous answer certainly includes, and
  * which it certainly lacks. An answer is ambiguous if several sets of changes could give it, like
- * the sum of a counter. A slot holds the changes of one object by one chain (see {@link ChangesByChain}).
+ * the sum of a counter. A slot holds the changes of one object by one chain (see
+ * {@link ChangesByChain}).
  *
  * <ul>
  *   <li>A value or an item that only one client left proves the first change that left it.
@@ -174,7 +175,10 @@ final class AmbiguousAnswers {
         };
     }
 
-    /** Of each chain, the last addition that a sum must include if it is only {@code missing} below the total. */
+    /**
+     * Of each chain, the last addition that a sum must include if it is only {@code missing} below
+     * the total.
+     */
     private int[] additions(int object, long missing) {
         IntList found = new IntList();
         for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
@@ -189,7 +193,10 @@ final class AmbiguousAnswers {
         return found.toArray();
     }
 
-    /** What a read lacks of the {@code due} changes, which it must include; null if it may include them all. */
+    /**
+     * What a read lacks of the {@code due} changes, which it must include; null if it may include
+     * them all.
+     */
     @Nullable
     Lack lack(int read, int[] due) {
         if (deps.operation(read).value() instanceof Value.Siblings
@@ -204,7 +211,10 @@ final class AmbiguousAnswers {
         };
     }
 
-    /** What a read lacks if every change that left its value was followed by one that is due; otherwise null. */
+    /**
+     * What a read lacks if every change that left its value was followed by one that is due;
+     * otherwise null.
+     */
     private @Nullable Lack overwritten(int read, int[] due) {
         IntList older = new IntList();
         IntList newer = new IntList();
@@ -242,7 +252,10 @@ final class AmbiguousAnswers {
         return null;
     }
 
-    /** The least that an addition's chain contributes to a sum that is known to include this addition. */
+    /**
+     * The least that an addition's chain contributes to a sum that is known to include this
+     * addition.
+     */
     private long leastSumWith(int addition) {
         return includesEarlier
                 ? prefixSums[addition]
@@ -276,7 +289,10 @@ final class AmbiguousAnswers {
         return Arrays.stream(ofChain, 0, Arrays.binarySearch(ofChain, change) + 1);
     }
 
-    /** What a read lacks if it misses an item that no client removes, or shows one that was removed for good. */
+    /**
+     * What a read lacks if it misses an item that no client removes, or shows one that was removed
+     * for good.
+     */
     private @Nullable Lack wrongItem(int read, int[] due) {
         int object = deps.object(read);
         Set<Value> shown = new LinkedHashSet<>(valuesFound(read));

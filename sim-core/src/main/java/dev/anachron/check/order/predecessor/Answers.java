@@ -16,9 +16,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Tells {@link Propagation} which changes the answer of a read certainly includes, and which it certainly lacks. */
+/**
+ * Tells {@link Propagation} which changes the answer of a read certainly includes, and which it
+ * certainly lacks.
+ */
 final class Answers {
-    /** An instance that ignores ambiguous answers. Monotonic writes and writes follow reads share it. */
+    /**
+     * An instance that ignores ambiguous answers. Monotonic writes and writes follow reads share
+     * it.
+     */
     static final Dependencies.Derivation<Answers> CERTAIN = deps -> new Answers(deps, null);
 
     private static final int[] NOTHING = {};
@@ -28,7 +34,10 @@ final class Answers {
     private final int[][] appliedBefore;
     private final int[][] newlySeen;
 
-    /** By change, 1 + the number of the last read that {@link #lack} examined and that shows it; 0 for none. */
+    /**
+     * By change, 1 + the number of the last read that {@link #lack} examined and that shows it; 0
+     * for none.
+     */
     private final int[] shownBy;
 
     /** By operation, whether only one change can have left its value; null until that is asked. */
@@ -112,7 +121,10 @@ final class Answers {
         return deps.shown(index);
     }
 
-    /** Whether a read certainly saw its source. A read of nothing may not have: the replica may never have had the object. */
+    /**
+     * Whether a read certainly saw its source. A read of nothing may not have: the replica may
+     * never have had the object.
+     */
     private boolean sourceIsCertain(int read) {
         Operation operation = deps.operation(read);
         Version version = operation.version();
@@ -185,7 +197,10 @@ final class Answers {
         return older && !looksNewer(read, change);
     }
 
-    /** Whether a change that is not older than this one left the value read, so that the client cannot notice an old version. */
+    /**
+     * Whether a change that is not older than this one left the value read, so that the client
+     * cannot notice an old version.
+     */
     private boolean looksNewer(int index, int change) {
         Operation read = deps.operation(index);
         List<Operation> same = deps.knowledge().byStore() && !hasUniqueValue(index)

@@ -1,6 +1,9 @@
 package dev.anachron.check.order.predecessor;
 
-/** Why a read is wrong: it must include all of these changes, but its answer shows that at least one is missing. */
+/**
+ * Why a read is wrong: it must include all of these changes, but its answer shows that at least one
+ * is missing.
+ */
 final class Lack {
     final int[] changes;
 

@@ -30,7 +30,10 @@ final class Predecessors {
 
     private long work;
 
-    /** Marks the operations that were visited in this round, each with the object of that search, or {@code SEVERAL}. */
+    /**
+     * Marks the operations that were visited in this round, each with the object of that search, or
+     * {@code SEVERAL}.
+     */
     private static final class Marks {
         private static final int SEVERAL = -1;
 
@@ -43,7 +46,10 @@ final class Predecessors {
             objects = new int[size];
         }
 
-        /** Marks a visit, and returns whether it is new. Visits for two objects are enough, since a search skips only its own object. */
+        /**
+         * Marks a visit, and returns whether it is new. Visits for two objects are enough, since a
+         * search skips only its own object.
+         */
         boolean visit(int operation, int object) {
             boolean first = markedIn[operation] != round;
             if (!first && (objects[operation] == object || objects[operation] == SEVERAL)) {
@@ -71,7 +77,9 @@ final class Predecessors {
         operations.round++;
     }
 
-    /** The read through which a search last reached a change; {@link Dependencies#NONE} for none. */
+    /**
+     * The read through which a search last reached a change; {@link Dependencies#NONE} for none.
+     */
     int through(int change) {
         return throughRead[change];
     }
@@ -81,7 +89,9 @@ final class Predecessors {
         return work;
     }
 
-    /** Reports the predecessors of a change on other objects, except some that were reported before. */
+    /**
+     * Reports the predecessors of a change on other objects, except some that were reported before.
+     */
     void search(int seen, IntConsumer found) {
         int object = deps.object(seen);
         queue.cut(0);
@@ -104,7 +114,10 @@ final class Predecessors {
         }
     }
 
-    /** Reaches the predecessors that a change has by itself, or by an earlier operation of its client. */
+    /**
+     * Reaches the predecessors that a change has by itself, or by an earlier operation of its
+     * client.
+     */
     private void follow(int operation, int change, int object) {
         if (rule == PredecessorRule.READ_CHANGES) {
             for (int source : answers.saw(operation)) {
@@ -124,7 +137,9 @@ final class Predecessors {
         }
     }
 
-    /** The steps from a predecessor to the change that was seen. This ends the session's searches. */
+    /**
+     * The steps from a predecessor to the change that was seen. This ends the session's searches.
+     */
     List<PathStep> path(int predecessor, int seen) {
         forget();
         search(seen, _ -> {});

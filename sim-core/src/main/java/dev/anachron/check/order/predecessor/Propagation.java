@@ -39,7 +39,10 @@ import org.jspecify.annotations.Nullable;
  * do not name replicas. Within one object, it would make every step back break three guarantees.
  */
 public final class Propagation {
-    /** The budget of steps for all searches; only long histories with thousands of clients need more. */
+    /**
+     * The budget of steps for all searches; only long histories with thousands of clients need
+     * more.
+     */
     public static final long STEPS = 400_000_000;
 
     /** The smaller budget for a model that the scenario does not ask about. */
@@ -55,7 +58,10 @@ public final class Propagation {
     private final long budget;
     private final Predecessors predecessors;
 
-    /** By change, its slot. A slot has the changes of one object by one connection, of which only the latest due one matters. */
+    /**
+     * By change, its slot. A slot has the changes of one object by one connection, of which only
+     * the latest due one matters.
+     */
     private final int[] slots;
 
     /** By slot, the last change that is due in the current session. */
@@ -79,7 +85,10 @@ public final class Propagation {
      */
     public record Result(@Nullable Verdict verdict, boolean tested) {}
 
-    /** A change that is due because {@code witness} saw its successor {@code seen}, perhaps {@code through} a read. */
+    /**
+     * A change that is due because {@code witness} saw its successor {@code seen}, perhaps
+     * {@code through} a read.
+     */
     private record Due(int change, int seen, int witness, int through) {}
 
     private Propagation(
@@ -109,7 +118,8 @@ public final class Propagation {
     }
 
     /**
-     * Judges all reads: first by the changes that each shows itself, then by what its client had seen.
+     * Judges all reads: first by the changes that each shows itself, then by what its client had
+     * seen.
      *
      * @param demanded the order of changes that the model demands, without a cycle
      */
@@ -200,7 +210,10 @@ public final class Propagation {
         return Objects.requireNonNull(due[slot]);
     }
 
-    /** Keeps the slots few: a change is superfluous if its open client has made a later one that is due. */
+    /**
+     * Keeps the slots few: a change is superfluous if its open client has made a later one that is
+     * due.
+     */
     private void dropSuperfluous(IntList dueOfObject) {
         ClientOrder clients = deps.clientOrder();
         Map<Integer, Integer> latest = new LinkedHashMap<>();

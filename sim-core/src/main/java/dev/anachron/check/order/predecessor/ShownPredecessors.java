@@ -64,7 +64,10 @@ final class ShownPredecessors {
         return found;
     }
 
-    /** Whether one view gives all reads of a session. That proves them right, and takes only one pass. */
+    /**
+     * Whether one view gives all reads of a session. That proves them right, and takes only one
+     * pass.
+     */
     private boolean fitOneView(int[] reads, PredecessorRule rule) {
         Order view = rule == PredecessorRule.EARLIER_CHANGES
                 ? demanded.copy()

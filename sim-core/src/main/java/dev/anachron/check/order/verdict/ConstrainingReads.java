@@ -35,7 +35,10 @@ public final class ConstrainingReads {
         return deps.select(i -> deps.binds(i) || deps.shows(i));
     }
 
-    /** The operations of one client that are known to have seen one particular change, or the initial state. */
+    /**
+     * The operations of one client that are known to have seen one particular change, or the
+     * initial state.
+     */
     public static int[] binding(Dependencies deps, int client) {
         return deps.clientOrder().select(client, deps::binds);
     }
@@ -45,7 +48,10 @@ public final class ConstrainingReads {
         return Counts.of(reads.length, "read");
     }
 
-    /** Finds the breach that every model forbids: a read of a value that was never written. Null if there is none. */
+    /**
+     * Finds the breach that every model forbids: a read of a value that was never written. Null if
+     * there is none.
+     */
     public static @Nullable Verdict thinAir(Dependencies deps) {
         for (int i = 0; i < deps.size(); i++) {
             if (deps.source(i) == Source.THIN_AIR) {

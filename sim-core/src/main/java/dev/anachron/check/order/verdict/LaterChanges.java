@@ -7,7 +7,10 @@ import dev.anachron.history.OperationWords;
 
 import org.jspecify.annotations.Nullable;
 
-/** Finds a read from the future: one that returned a change which its own client asked for only after that read. */
+/**
+ * Finds a read from the future: one that returned a change which its own client asked for only
+ * after that read.
+ */
 public final class LaterChanges {
     private LaterChanges() {}
 

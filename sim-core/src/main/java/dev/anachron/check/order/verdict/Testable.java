@@ -14,7 +14,10 @@ import java.util.function.IntPredicate;
 public final class Testable {
     private Testable() {}
 
-    /** Whether some client read an object that it had changed, or of which it had read a change before. */
+    /**
+     * Whether some client read an object that it had changed, or of which it had read a change
+     * before.
+     */
     public static boolean bySession(Dependencies deps, int[] reads) {
         boolean[] asked = new boolean[deps.size()];
         for (int read : reads) {
@@ -29,7 +32,9 @@ public final class Testable {
                 || follows(deps, deps::missed, deps::missed);
     }
 
-    /** Whether some client began an operation on an object after the answer to another one on it. */
+    /**
+     * Whether some client began an operation on an object after the answer to another one on it.
+     */
     private static boolean follows(Dependencies deps, IntPredicate first, IntPredicate second) {
         int[] knownTo = new int[deps.objects()];
         for (int client = 0; client < deps.clientOrder().clients(); client++) {
@@ -46,7 +51,9 @@ public final class Testable {
         return false;
     }
 
-    /** Whether some client changed an object twice: its changes could have come in the wrong order. */
+    /**
+     * Whether some client changed an object twice: its changes could have come in the wrong order.
+     */
     public static boolean byTwoChanges(Dependencies deps) {
         return follows(deps, deps::isChange, deps::isChange);
     }

@@ -50,7 +50,8 @@ public final class Witness {
     /**
      * The verdict on an order with a cycle, some of whose edges follow from steps outside of it.
      *
-     * @param outsideSteps by edge, the steps from its start to its read; empty if the order has them
+     * @param outsideSteps by edge, the steps from its start to its read; empty if the order has
+     *     them
      */
     public static Verdict circular(Order order, IntFunction<List<PathStep>> outsideSteps) {
         return new Witness(order, outsideSteps).cycle(ShortestCycle.shortest(order));
@@ -68,10 +69,13 @@ public final class Witness {
         for (int ground : grounds) {
             witness.named.add(ground);
         }
-        return witness.verdict(paths.stream().map(witness::describe).collect(Collectors.joining("; "))
-                + ": the answer lacks "
-                + paths.stream().map(path -> witness.brief(path.getFirst().from())).collect(Collectors.joining(" or "))
-                + ".");
+        return witness.verdict(
+                paths.stream().map(witness::describe).collect(Collectors.joining("; "))
+                        + ": the answer lacks "
+                        + paths.stream()
+                                .map(path -> witness.brief(path.getFirst().from()))
+                                .collect(Collectors.joining(" or "))
+                        + ".");
     }
 
     private Verdict cycle(List<PathStep> cycle) {
@@ -91,7 +95,9 @@ public final class Witness {
     }
 
     private Verdict verdict(String sentence) {
-        return Verdict.invalid(sentence, named.stream().map(operation -> evidence(deps, operation)).toList());
+        return Verdict.invalid(
+                sentence,
+                named.stream().map(operation -> evidence(deps, operation)).toList());
     }
 
     /** Whether a read demands this step: its answer would be wrong if the step were reversed. */
@@ -99,7 +105,10 @@ public final class Witness {
         return step.edge() >= 0 && order.why(step.edge()) >= 0;
     }
 
-    /** Adds to the evidence the operations that explain the edges of the cycle, then those that explain their edges, and so on. */
+    /**
+     * Adds to the evidence the operations that explain the edges of the cycle, then those that
+     * explain their edges, and so on.
+     */
     private void justify() {
         SortedSet<Integer> done = new TreeSet<>();
         while (!edgesToJustify.isEmpty()) {
@@ -164,7 +173,10 @@ public final class Witness {
         return Objects.requireNonNullElse(ShortestCycle.path(order, from, to, edge), List.of());
     }
 
-    /** Words a cycle that one read causes: {@code c1 read x → nil, after it had read y → 1, which c2 wrote after it had read x → 1}. */
+    /**
+     * Words a cycle that one read causes:
+     * {@code c1 read x → nil, after it had read y → 1, which c2 wrote after it had read x → 1}.
+     */
     private String oneRead(List<PathStep> cycle, PathStep step) {
         List<PathStep> back = restOfCycle(cycle, step);
         int read = order.why(step.edge());

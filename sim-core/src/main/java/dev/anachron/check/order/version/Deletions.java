@@ -24,12 +24,18 @@ final class Deletions {
     private final Map<String, OfObject> byObject = new LinkedHashMap<>();
     private final BiPredicate<Version, Version> precedes;
 
-    /** The deletions of one object. The indexes are made for the first read, when all deletions are known. */
+    /**
+     * The deletions of one object. The indexes are made for the first read, when all deletions are
+     * known.
+     */
     private final class OfObject {
         final List<Deletion> all = new ArrayList<>();
         List<Deletion> byEnd = List.of();
 
-        /** By index in {@link #byEnd}, the newest version up to there; {@link #newest} is the same for {@link #all}. */
+        /**
+         * By index in {@link #byEnd}, the newest version up to there; {@link #newest} is the same
+         * for {@link #all}.
+         */
         List<Version> newestEnded = List.of();
 
         List<Version> newest = List.of();
@@ -39,7 +45,9 @@ final class Deletions {
 
         OfObject indexed() {
             if (byEnd.size() < all.size()) {
-                byEnd = all.stream().sorted(Comparator.comparingLong(Deletion::endedNanos)).toList();
+                byEnd = all.stream()
+                        .sorted(Comparator.comparingLong(Deletion::endedNanos))
+                        .toList();
                 newestEnded = newestSoFar(byEnd);
                 newest = newestSoFar(all);
                 firstCallNanos = new long[all.size()];
@@ -93,7 +101,10 @@ final class Deletions {
         return ended == 0 ? Version.NONE : object.newestEnded.get(ended - 1);
     }
 
-    /** The version that a read returned whose client already knew {@code known}. That may be a deletion still under way. */
+    /**
+     * The version that a read returned whose client already knew {@code known}. That may be a
+     * deletion still under way.
+     */
     Version seenAfter(Version known, Operation read) {
         Version newest = seen(read);
         OfObject object = deletionsBehind(read);

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Finds the call of a client behind each write of a store, while a trace is read. A retry may be written long after its call has ended. */
+/**
+ * Finds the call of a client behind each write of a store, while a trace is read. A retry may be
+ * written long after its call has ended.
+ */
 final class InvocationTimes {
     private final Map<NodeId, Call> lastOfClient = new LinkedHashMap<>();
     private final Map<Request, Call> lastOfRequest = new LinkedHashMap<>();
@@ -78,7 +81,10 @@ final class InvocationTimes {
         return call.invokedNanos;
     }
 
-    /** When the client had its answer, if that was before this version was written; otherwise {@link SimTime#NEVER}. */
+    /**
+     * When the client had its answer, if that was before this version was written; otherwise
+     * {@link SimTime#NEVER}.
+     */
     long answered(Version version) {
         return lateRetries.getOrDefault(version, SimTime.NEVER);
     }

@@ -55,8 +55,8 @@ final class LogGenerations {
     }
 
     /**
-     * By the number of an operation, a version that is ordered only within its generation, like those
-     * of diverged logs. Objects whose log never went back are left out.
+     * By the number of an operation, a version that is ordered only within its generation, like
+     * those of diverged logs. Objects whose log never went back are left out.
      */
     static Map<Integer, Version> separate(History history) {
         Map<Integer, Version> separated = new LinkedHashMap<>();
@@ -69,7 +69,10 @@ final class LogGenerations {
         return separated;
     }
 
-    /** Whether a log may have lost entries. Most runs acknowledge changes with growing positions, and need no renumbering. */
+    /**
+     * Whether a log may have lost entries. Most runs acknowledge changes with growing positions,
+     * and need no renumbering.
+     */
     private static boolean mayGoBack(History history) {
         Map<String, List<Operation>> logs = new LinkedHashMap<>();
         for (Operation change : history.operations()) {
@@ -131,7 +134,10 @@ final class LogGenerations {
         }
     }
 
-    /** The generation of an answer. A read has that of the change that it shows, since a backup may still serve the old log. */
+    /**
+     * The generation of an answer. A read has that of the change that it shows, since a backup may
+     * still serve the old log.
+     */
     private int generationOf(Operation answer) {
         if (isChange(answer)) {
             return assignGeneration(answer, answer);

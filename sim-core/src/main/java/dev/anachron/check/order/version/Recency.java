@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
 /**
  * Decides which of two writes to a leaderless store was made later, for measurements of age and
  * loss. A write that began after another one had been acknowledged is newer, even if a wrong clock
- * gave it a smaller number. Of two writes that overlapped, the one with the greater number is newer.
+ * gave it a smaller number. Of two writes that overlapped, the one with the greater number is
+ * newer.
  *
  * <pre>
  *   n1's clock is fast    |--x=1, number 900--|

@@ -83,7 +83,10 @@ public final class WriteOrder {
         return new WriteOrder(writes, calls);
     }
 
-    /** Decides by the first relevant fact, since stores with a log or a leader record something else before the first write. */
+    /**
+     * Decides by the first relevant fact, since stores with a log or a leader record something else
+     * before the first write.
+     */
     private static boolean mayBeLeaderless(Trace trace) {
         return trace.of(Noted.class)
                 .filter(noted -> !(noted.fact() instanceof Fact.Served
@@ -94,7 +97,10 @@ public final class WriteOrder {
                 .isPresent();
     }
 
-    /** Records a write or its commit. A write begins with its client's call, since the coordinator may give the version later. */
+    /**
+     * Records a write or its commit. A write begins with its client's call, since the coordinator
+     * may give the version later.
+     */
     private static void recordFact(Noted noted, InvocationTimes calls, Map<Version, Write> writes) {
         if (noted.fact() instanceof Fact.Written written) {
             writes.computeIfAbsent(
@@ -133,7 +139,9 @@ public final class WriteOrder {
         return recency.deletions.seen(read);
     }
 
-    /** The version that a read returned after this one had been committed; see {@link Deletions}. */
+    /**
+     * The version that a read returned after this one had been committed; see {@link Deletions}.
+     */
     public Version seenAfter(Version known, Operation read) {
         return recency.deletions.seenAfter(known, read);
     }

@@ -10,7 +10,10 @@ import dev.anachron.check.sequential.Sequential;
 import dev.anachron.history.History;
 import org.junit.jupiter.api.Test;
 
-/** Whether the store's order of writes proves sequential consistency. Versions are written as index@term. */
+/**
+ * Whether the store's order of writes proves sequential consistency. Versions are written as
+ * index@term.
+ */
 class SeenInOrderTest {
     private static final String LOG = "10 n1 apply 1@1 write x=1";
 

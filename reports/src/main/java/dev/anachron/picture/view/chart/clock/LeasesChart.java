@@ -32,7 +32,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Draws a lane for each lease, with bars for the times in which its holder relied on it. Time beyond the lease's true end is a violation. */
+/**
+ * Draws a lane for each lease, with bars for the times in which its holder relied on it. Time
+ * beyond the lease's true end is a violation.
+ */
 public final class LeasesChart extends Chart {
     private record Name(NodeId holder, String what) implements Comparable<Name> {
         @Override
@@ -52,8 +55,8 @@ public final class LeasesChart extends Chart {
      *
      * @param rightfulNanos the end that it would have had if its holder's clock had been right
      *     since the last renewal
-     * @param untilNanos the time at which its holder's clock showed the end, or its holder's last use of it
-     *     if that came later
+     * @param untilNanos the time at which its holder's clock showed the end, or its holder's last
+     *     use of it if that came later
      */
     private record Held(long fromNanos, long rightfulNanos, long untilNanos) {
         boolean lasts(long atNanos) {
@@ -198,7 +201,10 @@ public final class LeasesChart extends Chart {
         return lanes;
     }
 
-    /** Extends the last lease before a use up to that use, unless a renewal in between may have gone unrecorded. */
+    /**
+     * Extends the last lease before a use up to that use, unless a renewal in between may have gone
+     * unrecorded.
+     */
     private static void extendToUse(List<Held> all, long usedNanos, States states) {
         int last = BinarySearch.firstIndex(all, held -> held.fromNanos() > usedNanos) - 1;
         if (last >= 0

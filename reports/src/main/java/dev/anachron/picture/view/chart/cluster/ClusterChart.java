@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Draws nodes, clients and links at the one or two decisive moments of a run, side by side, for slides. */
+/**
+ * Draws nodes, clients and links at the one or two decisive moments of a run, side by side, for
+ * slides.
+ */
 public final class ClusterChart extends Chart {
     /** More nodes would overlap. */
     private static final int NODES_AT_MOST = 12;
@@ -83,7 +86,9 @@ public final class ClusterChart extends Chart {
         String rivalLeaders = leaders.size() < 2
                 ? ""
                 : String.join(" and ", leaders) + " each believed that it led";
-        String nodeTexts = nodes.stream().map(node -> node + " " + Painted.words(last, node)).collect(Collectors.joining("; "));
+        String nodeTexts = nodes.stream()
+                .map(node -> node + " " + Painted.words(last, node))
+                .collect(Collectors.joining("; "));
         return TitleWords.summary(
                 title(judged),
                 List.of(Decisive.broken(judged), rivalLeaders),

@@ -27,7 +27,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Collects the marks of {@link ClusterChart}: {@link #add} adds the nodes, clients, links and messages of one moment; {@link #series} gives all. */
+/**
+ * Collects the marks of {@link ClusterChart}: {@link #add} adds the nodes, clients, links and
+ * messages of one moment; {@link #series} gives all.
+ */
 final class Painted {
     private static final int CLIENTS_AT_MOST = 6;
     private static final int NOTES_AT_MOST = 6;
@@ -115,7 +118,10 @@ final class Painted {
         messages(middleX, messages);
     }
 
-    /** Places each message in flight on its link, nearer to the receiver. Several on the same link are placed one behind the other. */
+    /**
+     * Places each message in flight on its link, nearer to the receiver. Several on the same link
+     * are placed one behind the other.
+     */
     private void messages(double middleX, List<UnderWay> messages) {
         Map<Link, Integer> countByWay = new LinkedHashMap<>();
         int notes = 0;
@@ -133,7 +139,10 @@ final class Painted {
         }
     }
 
-    /** The condition and term of a node, such as {@code leader, term 3}. If that is too long, the term alone. */
+    /**
+     * The condition and term of a node, such as {@code leader, term 3}. If that is too long, the
+     * term alone.
+     */
     static String words(StatesAtMoment states, NodeId node) {
         String era = states.eras().getOrDefault(node, "");
         String both = Texts.joined(", ", states.condition(node), era);

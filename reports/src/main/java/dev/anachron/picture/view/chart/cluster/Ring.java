@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Places nodes in a ring and clients in another around it. It tries several radii and angles until no two are too
- * close.
+ * Places nodes in a ring and clients in another around it. It tries several radii and angles until
+ * no two are too close.
  *
  * @param nodes the number of nodes, whose positions come first
  */
@@ -21,10 +21,16 @@ record Ring(Map<NodeId, Vertex> places, int nodes) {
 
     static final Vertex CLIENT = new Vertex(64, 26);
 
-    /** The distances of the nodes from the middle that are tried if there are clients outside; the usual one first. */
+    /**
+     * The distances of the nodes from the middle that are tried if there are clients outside; the
+     * usual one first.
+     */
     private static final List<Double> INNER_RADII = List.of(0.62, 0.55, 0.5, 0.7, 0.75, 0.8);
 
-    /** The angles by which clients are turned, as fractions of the distance between two of them; the usual one first. */
+    /**
+     * The angles by which clients are turned, as fractions of the distance between two of them; the
+     * usual one first.
+     */
     private static final List<Double> TURNS = List.of(0.5, 0.25, 0.75, 0.0, 0.33, 0.67);
 
     /** With less space between two parties, a line and a text do not fit. */

@@ -149,7 +149,9 @@ public final class ElectionTimesComparison extends Comparison {
                 "time without a leader", "ms", Scale.LOG, Math.max(0.001, least) / 1.2, most * 1.2);
     }
 
-    /** A line that rises at the end of each election. Elections beyond the picture end at its edge. */
+    /**
+     * A line that rises at the end of each election. Elections beyond the picture end at its edge.
+     */
     private Series line(Curve curve) {
         List<Series.Vertex> vertices = new ArrayList<>();
         int count = curve.millis().size();

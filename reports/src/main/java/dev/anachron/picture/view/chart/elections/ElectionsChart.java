@@ -25,7 +25,9 @@ public final class ElectionsChart extends Chart {
     /** The greatest number of winners that are named. */
     private static final int MAX_NAMED_WINNERS = 12;
 
-    /** The least number of terms on the axis. With fewer, there would be ticks between the terms. */
+    /**
+     * The least number of terms on the axis. With fewer, there would be ticks between the terms.
+     */
     private static final double FEWEST_TERMS = 4;
 
     /** The candidacies and the won elections. */

@@ -15,7 +15,10 @@ import dev.anachron.subject.Subject;
 import java.util.Comparator;
 import java.util.List;
 
-/** Draws the latency of each request over time, with a picture for each kind of request. These are the overview's plots, enlarged. */
+/**
+ * Draws the latency of each request over time, with a picture for each kind of request. These are
+ * the overview's plots, enlarged.
+ */
 public final class LatencyChart extends Chart {
     public static final String NAME = "latency";
 
@@ -39,10 +42,15 @@ public final class LatencyChart extends Chart {
 
     @Override
     public List<Figure> parts(Judged judged, List<Judged> variants) {
-        return kinds(variants).stream().map(kind -> draw(kind, judged, variants)).toList();
+        return kinds(variants).stream()
+                .map(kind -> draw(kind, judged, variants))
+                .toList();
     }
 
-    /** The kind whose latency the question is about comes first. A run without requests has an empty band of reads. */
+    /**
+     * The kind whose latency the question is about comes first. A run without requests has an empty
+     * band of reads.
+     */
     private static List<OperationKind> kinds(List<Judged> variants) {
         List<OperationKind> kinds = LatencyMarks.kinds(variants).stream()
                 .sorted(Comparator.comparing(kind -> !isAsked(kind, variants)))

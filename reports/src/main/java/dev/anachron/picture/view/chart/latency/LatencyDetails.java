@@ -15,7 +15,10 @@ import java.util.function.Function;
 
 /** The subtitle and caption of the latency charts of one variant. */
 record LatencyDetails(Judged judged, List<RequestAccount> kinds) {
-    /** The sentences for the chart: how many requests were counted, and how many of them timed out or failed. */
+    /**
+     * The sentences for the chart: how many requests were counted, and how many of them timed out
+     * or failed.
+     */
     List<String> details(ClientGroups groups) {
         if (kinds.isEmpty()) {
             return List.of();

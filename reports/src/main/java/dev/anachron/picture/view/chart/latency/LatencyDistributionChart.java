@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Draws latency by percentile for the whole run, with a line for each kind of request and group of clients. */
+/**
+ * Draws latency by percentile for the whole run, with a line for each kind of request and group of
+ * clients.
+ */
 public final class LatencyDistributionChart extends Chart {
     private static final double LAST_PERCENTILE = 99.9;
 

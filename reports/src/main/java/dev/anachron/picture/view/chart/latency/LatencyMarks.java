@@ -34,9 +34,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes the plot ("band") of one kind of request in one variant: a dot per request at its start and latency, marks for
- * lost writes and missing answers, and a title that counts them. Its axes fit all variants. The overview and
- * {@link LatencyChart} use it.
+ * Makes the plot ("band") of one kind of request in one variant: a dot per request at its start and
+ * latency, marks for lost writes and missing answers, and a title that counts them. Its axes fit
+ * all variants. The overview and {@link LatencyChart} use it.
  */
 public record LatencyMarks(
         OperationKind kind, Judged judged, List<Judged> variants, ClientGroups groups) {
@@ -152,7 +152,10 @@ public record LatencyMarks(
                 .toList();
     }
 
-    /** A line from each slow request to its answer. Otherwise a request that waited for the end of a fault would seem to be answered during it. */
+    /**
+     * A line from each slow request to its answer. Otherwise a request that waited for the end of a
+     * fault would seem to be answered during it.
+     */
     private Series waits(List<String> groupNames, Axis.Numbers x) {
         List<Operation> slow = answered(groupNames)
                 .filter(request -> OverTime.seconds(request.latencyNanos())
@@ -210,7 +213,10 @@ public record LatencyMarks(
                 + (refused == 0 ? "" : ", " + Digits.grouped(refused) + verb);
     }
 
-    /** A suffix that counts the requests which were still waiting at the end, if they are over a tenth and so leave a gap in the plot. */
+    /**
+     * A suffix that counts the requests which were still waiting at the end, if they are over a
+     * tenth and so leave a gap in the plot.
+     */
     private String pending(List<String> groupNames) {
         long sent = accountsOf(groupNames)
                 .mapToLong(account -> account.sent().count())
@@ -219,7 +225,10 @@ public record LatencyMarks(
         return 10 * pending > sent ? ", and " + Digits.grouped(pending) + " still waiting" : "";
     }
 
-    /** {@code 25 lost writes}, or updates, counted over the whole run as in the table; empty for none. */
+    /**
+     * {@code 25 lost writes}, or updates, counted over the whole run as in the table; empty for
+     * none.
+     */
     public String losses(List<String> groupNames) {
         return groups.caption(
                 groupNames,

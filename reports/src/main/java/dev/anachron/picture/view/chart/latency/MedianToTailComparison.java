@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Compares variants by a line for each row of the table of requests: from median to p99 for latency, and from median to maximum for staleness. */
+/**
+ * Compares variants by a line for each row of the table of requests: from median to p99 for
+ * latency, and from median to maximum for staleness.
+ */
 public final class MedianToTailComparison extends Comparison {
     public static final Comparison LATENCY = new MedianToTailComparison(
             "latency-by-variant",

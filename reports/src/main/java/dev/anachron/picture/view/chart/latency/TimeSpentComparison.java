@@ -31,8 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Draws where the time of requests went in each variant, as bars divided into network, queues, disks and so on along
- * the critical path. It takes typical requests, or the slowest hundredth if the scenario is about those.
+ * Draws where the time of requests went in each variant, as bars divided into network, queues,
+ * disks and so on along the critical path. It takes typical requests, or the slowest hundredth if
+ * the scenario is about those.
  */
 public final class TimeSpentComparison extends Comparison {
     /** With more lanes, the parts of a bar have no room for their numbers. */
@@ -133,7 +134,10 @@ public final class TimeSpentComparison extends Comparison {
         return bars;
     }
 
-    /** The slowest hundredth of the answers, or the tenth around the median of all sent requests; none if that median got no answer. */
+    /**
+     * The slowest hundredth of the answers, or the tenth around the median of all sent requests;
+     * none if that median got no answer.
+     */
     private static List<Operation> operations(Line line, Stream<Operation> answers, boolean tail) {
         List<Operation> sorted = answers.sorted(Comparator.comparingLong(Operation::latencyNanos))
                 .toList();

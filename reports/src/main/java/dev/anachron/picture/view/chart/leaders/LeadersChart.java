@@ -22,7 +22,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Draws a lane for each node, with a bar for each time in which it believed itself leader. The part after it was voted out is grey. */
+/**
+ * Draws a lane for each node, with a bar for each time in which it believed itself leader. The part
+ * after it was voted out is grey.
+ */
 public final class LeadersChart extends Chart {
     /** More shards are only counted in the subtitle. */
     private static final int SHARDS_AT_MOST = 6;
@@ -138,7 +141,10 @@ public final class LeadersChart extends Chart {
                         ledTerms);
     }
 
-    /** The number of terms with a leader, such as {@code 2 terms had a leader} or {@code leaders in 2 terms of s1, one term of s2}. */
+    /**
+     * The number of terms with a leader, such as {@code 2 terms had a leader} or
+     * {@code leaders in 2 terms of s1, one term of s2}.
+     */
     private static String ledTermsText(Facts facts) {
         Shards shards = facts.shards();
         if (shards.all().size() > SHARDS_AT_MOST) {

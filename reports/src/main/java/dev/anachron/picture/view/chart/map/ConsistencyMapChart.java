@@ -22,7 +22,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Draws the map of consistency models, each above those that it implies, with the verdicts of this run. */
+/**
+ * Draws the map of consistency models, each above those that it implies, with the verdicts of this
+ * run.
+ */
 public final class ConsistencyMapChart extends Chart {
     /** The colour and shape for a verdict. */
     private enum Standing {

@@ -17,7 +17,10 @@ import dev.anachron.report.text.Texts;
 
 import java.util.List;
 
-/** Draws the probability of a violation after each moment as a line over time. Each jump is labelled with the event that caused it. */
+/**
+ * Draws the probability of a violation after each moment as a line over time. Each jump is labelled
+ * with the event that caused it.
+ */
 public final class OddsChart extends Chart {
     private static final double PERCENT = 100;
     private static final int LETTERS_AT_MOST = 44;

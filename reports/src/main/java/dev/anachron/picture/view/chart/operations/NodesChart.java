@@ -11,7 +11,9 @@ import dev.anachron.report.Judged;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Draws a lane for each node of a recorded history, with a bar for each operation that it answered. */
+/**
+ * Draws a lane for each node of a recorded history, with a bar for each operation that it answered.
+ */
 public final class NodesChart extends Chart {
     private static final int NODES_AT_MOST = 24;
 

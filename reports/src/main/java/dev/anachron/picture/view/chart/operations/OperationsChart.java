@@ -29,7 +29,10 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/** Draws a lane for each client with a bar for each operation, for slides. Other charts of operations use its bars and colours, too. */
+/**
+ * Draws a lane for each client with a bar for each operation, for slides. Other charts of
+ * operations use its bars and colours, too.
+ */
 public final class OperationsChart extends Chart {
     private static final String STALE = "stale read";
 
@@ -39,7 +42,10 @@ public final class OperationsChart extends Chart {
     private static final int COLUMNS = 1000;
     private static final int RECORDED_CLIENTS_AT_MOST = 24;
 
-    /** A bar rounded to columns. Of a recorded history's operations with equal bars, only one is drawn. */
+    /**
+     * A bar rounded to columns. Of a recorded history's operations with equal bars, only one is
+     * drawn.
+     */
     private record Bar(String kind, int lane, int from, int to) {}
 
     @Override

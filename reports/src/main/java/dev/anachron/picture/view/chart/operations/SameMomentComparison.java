@@ -26,16 +26,24 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Draws the operations around a violation, and those of the same clients at the same time in the other variants, on one time axis. */
+/**
+ * Draws the operations around a violation, and those of the same clients at the same time in the
+ * other variants, on one time axis.
+ */
 public final class SameMomentComparison extends Comparison {
     private static final int VARIANTS_AT_MOST = 6;
     private static final int CLIENTS_AT_MOST = 2;
     private static final int OPERATIONS_AT_MOST = 24;
 
-    /** The text above an operation takes about one of this many equal parts of the picture's width. */
+    /**
+     * The text above an operation takes about one of this many equal parts of the picture's width.
+     */
     private static final int PARTS_FOR_WORDS = 7;
 
-    /** The choices for the time shown before the violation, the longest first. A third as much is shown after it. */
+    /**
+     * The choices for the time shown before the violation, the longest first. A third as much is
+     * shown after it.
+     */
     private static final List<Long> BEFORE_MILLIS =
             List.of(600L, 300L, 150L, 60L, 30L, 15L, 6L, 3L);
 
@@ -63,7 +71,9 @@ public final class SameMomentComparison extends Comparison {
             return operation.invokedNanos() < toNanos() && operation.returnedNanos() > fromNanos;
         }
 
-        /** Whether the last two operations of the proof are far enough apart for texts above both. */
+        /**
+         * Whether the last two operations of the proof are far enough apart for texts above both.
+         */
         boolean hasRoomForTexts() {
             int last = proof.size() - 1;
             if (last < 1 || clients().size() > 1) {
@@ -79,8 +89,10 @@ public final class SameMomentComparison extends Comparison {
                     .sum();
         }
 
-        /** The operations of a client that get a bar. Where they overlap, the one of the proof stays,
-         * or else the one nearest to the violation. */
+        /**
+         * The operations of a client that get a bar. Where they overlap, the one of the proof
+         * stays, or else the one nearest to the violation.
+         */
         List<Operation> apart(NodeId client, List<Operation> history) {
             List<Operation> seen = history.stream()
                     .filter(operation ->
@@ -90,7 +102,9 @@ public final class SameMomentComparison extends Comparison {
                             .thenComparingLong(
                                     operation -> Math.abs(operation.invokedNanos() - atNanos)))
                     .toList();
-            return Overlaps.apart(seen).stream().sorted(Comparator.comparingInt(Operation::id)).toList();
+            return Overlaps.apart(seen).stream()
+                    .sorted(Comparator.comparingInt(Operation::id))
+                    .toList();
         }
 
         List<NodeId> clients() {
@@ -129,7 +143,9 @@ public final class SameMomentComparison extends Comparison {
                         new Breach(judged, proof, Math.max(0, at - SimTime.millis(before)), at))
                 .filter(breach -> breach.operations(history) <= OPERATIONS_AT_MOST)
                 .toList();
-        return fitting.stream().filter(Breach::hasRoomForTexts).findFirst()
+        return fitting.stream()
+                .filter(Breach::hasRoomForTexts)
+                .findFirst()
                 .or(() -> fitting.stream().findFirst());
     }
 
@@ -175,7 +191,9 @@ public final class SameMomentComparison extends Comparison {
                 List.of(new Figure.Guide(OverTime.seconds(breach.atNanos()), "violated here")));
     }
 
-    /** The read that proves the violation need not be stale: it may be older only than another read. */
+    /**
+     * The read that proves the violation need not be stale: it may be older only than another read.
+     */
     private static String kind(
             Operation operation, SortedSet<Integer> stale, Optional<Operation> wrong) {
         return operation.ok()
@@ -187,7 +205,10 @@ public final class SameMomentComparison extends Comparison {
                 : OperationsChart.kind(operation, stale);
     }
 
-    /** The bar of an operation, with a text if the operation belongs to the proof or was under way at the violation. */
+    /**
+     * The bar of an operation, with a text if the operation belongs to the proof or was under way
+     * at the violation.
+     */
     private static Span span(Operation operation, int lane, Breach breach, boolean labelled) {
         boolean atViolation = operation.invokedNanos() < breach.atNanos()
                 && operation.returnedNanos() >= breach.atNanos();
@@ -200,7 +221,8 @@ public final class SameMomentComparison extends Comparison {
     }
 
     private static String alt(Breach breach, List<Judged> variants) {
-        String clients = breach.clients().stream().map(NodeId::name).collect(Collectors.joining(" and "));
+        String clients =
+                breach.clients().stream().map(NodeId::name).collect(Collectors.joining(" and "));
         return "Operations of " + clients + " in " + variants.size()
                 + " variants, from " + SimTime.text(breach.fromNanos()) + " to "
                 + SimTime.text(breach.toNanos()) + "; "

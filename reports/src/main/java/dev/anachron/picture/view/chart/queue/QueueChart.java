@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Draws the number of waiting requests over time, with a line for each of the nodes with the longest queues. */
+/**
+ * Draws the number of waiting requests over time, with a line for each of the nodes with the
+ * longest queues.
+ */
 public final class QueueChart extends Chart {
     /** A queue that is never longer than this is not worth a picture. */
     private static final int SHORT_QUEUE = 20;

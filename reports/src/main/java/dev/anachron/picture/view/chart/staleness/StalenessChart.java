@@ -14,7 +14,10 @@ import dev.anachron.report.Judged;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws a mark for each read over time, at the height of its staleness: the time since its value had been overwritten. */
+/**
+ * Draws a mark for each read over time, at the height of its staleness: the time since its value
+ * had been overwritten.
+ */
 public final class StalenessChart extends Chart {
     public StalenessChart() {
         super(

@@ -31,11 +31,15 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Makes the plot ("band") of staleness for one variant: a dot per read at its start and staleness, and a title that
- * counts the stale reads. Its axes fit all variants. The overview and {@link StalenessChart} use it.
+ * Makes the plot ("band") of staleness for one variant: a dot per read at its start and staleness,
+ * and a title that counts the stale reads. Its axes fit all variants. The overview and
+ * {@link StalenessChart} use it.
  */
 public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups groups) {
-    /** The axis is logarithmic if the greatest staleness is over this many times that before the faults, which would otherwise look like zero. */
+    /**
+     * The axis is logarithmic if the greatest staleness is over this many times that before the
+     * faults, which would otherwise look like zero.
+     */
     private static final int MAX_LINEAR_RATIO = 20;
 
     /**
@@ -80,7 +84,10 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
                 caption, judged, x, y, Series.withMarks(series.toArray(Series[]::new)));
     }
 
-    /** The axis is linear, so that a ramp looks like one, unless that would hide the stale reads of the healthy time. */
+    /**
+     * The axis is linear, so that a ramp looks like one, unless that would hide the stale reads of
+     * the healthy time.
+     */
     private Axis axis() {
         long mostNanos = mostNanos(_ -> SimTime.NEVER);
         long healthyNanos = mostNanos(variant -> variant.run().faults().stream()
@@ -111,7 +118,10 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
         return mostNanos;
     }
 
-    /** The colour of a group's stale reads: its own if several groups read, and otherwise that of violations. */
+    /**
+     * The colour of a group's stale reads: its own if several groups read, and otherwise that of
+     * violations.
+     */
     Role colour(String group) {
         return hasSeveralReaders() ? groups.colour(group, Role.VIOLATION) : Role.VIOLATION;
     }
@@ -151,7 +161,10 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
                         + (back == 0 ? "" : ", " + Digits.grouped(back) + " went back");
     }
 
-    /** A suffix for the title if lost or returned items, or lost writes, keep reads stale even after all replicas agree. */
+    /**
+     * A suffix for the title if lost or returned items, or lost writes, keep reads stale even after
+     * all replicas agree.
+     */
     private String lossSuffix(List<String> groupNames) {
         long lost = StaleReads.lackingLostWrites(reads(groupNames), judged.dossier());
         return new LostItems().measure(judged.dossier()) > 0
@@ -162,7 +175,9 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
     }
 
     private List<ReadStaleness> reads(List<String> groupNames) {
-        return groupNames.stream().flatMap(name -> Staleness.measured(judged.dossier(), name).stream()).toList();
+        return groupNames.stream()
+                .flatMap(name -> Staleness.measured(judged.dossier(), name).stream())
+                .toList();
     }
 
     private Predicate<ReadStaleness> backwards() {

@@ -5,7 +5,10 @@ import dev.anachron.player.StatesAtMoment;
 
 import java.util.List;
 
-/** Turns a node's state into a row of tiles for {@link StateChart}. There is one kind for logs, one for objects, and one for plain fields. */
+/**
+ * Turns a node's state into a row of tiles for {@link StateChart}. There is one kind for logs, one
+ * for objects, and one for plain fields.
+ */
 interface Board {
     /** An explanation of the frames and colours in one sentence. */
     String legend();

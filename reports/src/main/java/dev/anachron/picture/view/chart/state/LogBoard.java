@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Makes the tiles for a node's log: its last entries or, if the logs differ somewhere, the entries around the first
- * difference.
+ * Makes the tiles for a node's log: its last entries or, if the logs differ somewhere, the entries
+ * around the first difference.
  *
  * @param stills the states of all variants, which share their columns
- * @param parting for each node, the first index at which the logs of its shard differ between nodes or moments; 0 if
- *     there is none
+ * @param parting for each node, the first index at which the logs of its shard differ between nodes
+ *     or moments; 0 if there is none
  */
 record LogBoard(List<StatesAtMoment> stills, Shards shards, Map<NodeId, Long> parting)
         implements Board {

@@ -17,7 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Makes the tiles for a node's objects: the version that it has of each, or the hint that it keeps for another node.
+ * Makes the tiles for a node's objects: the version that it has of each, or the hint that it keeps
+ * for another node.
  *
  * @param stills the states of all variants, which share their columns
  * @param siblings whether the store keeps concurrent versions, whose numbers then order nothing
@@ -76,7 +77,10 @@ record ObjectBoard(List<StatesAtMoment> stills, VersionNotation notation, boolea
         return tiles;
     }
 
-    /** The label of a hint. It names the receiver only if there is just one, since nodes do not report which hint is for whom. */
+    /**
+     * The label of a hint. It names the receiver only if there is just one, since nodes do not
+     * report which hint is for whom.
+     */
     private static String hint(StatesAtMoment still, NodeId node) {
         Set<String> homes = still.details(node).keySet();
         homes.removeIf(name -> !name.startsWith(HINTS));

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Draws the states of the nodes at the decisive moments, or at those that an author chose: a row of tiles for each
- * node, with the end of its log or its versions of objects.
+ * Draws the states of the nodes at the decisive moments, or at those that an author chose: a row of
+ * tiles for each node, with the end of its log or its versions of objects.
  */
 public final class StateChart extends Chart {
     /** With more rows, texts would not fit. */
@@ -63,7 +63,10 @@ public final class StateChart extends Chart {
         return figure(heading(judged, rows.board, last, rows.nodes), List.of(rows), moments, false);
     }
 
-    /** The states at moments that an author chose, with the rows of one variant below those of the other. */
+    /**
+     * The states at moments that an author chose, with the rows of one variant below those of the
+     * other.
+     */
     public static Figure at(List<Judged> variants, List<Long> momentsNanos) {
         List<StatesAtMoment> shared = new ArrayList<>();
         variants.forEach(judged -> shared.addAll(Decisive.states(judged, momentsNanos)));
@@ -117,7 +120,10 @@ public final class StateChart extends Chart {
                     .anyMatch(still -> nodes.stream().anyMatch(node -> hasCondition(still, node)));
         }
 
-        /** Whether the node has a role or status worth showing. "replica" is not, since every node of a leaderless store says so. */
+        /**
+         * Whether the node has a role or status worth showing. "replica" is not, since every node
+         * of a leaderless store says so.
+         */
         private static boolean hasCondition(StatesAtMoment still, NodeId node) {
             return !List.of("", "replica").contains(still.condition(node));
         }
@@ -213,7 +219,10 @@ public final class StateChart extends Chart {
                         shared, Timestamps.notation(judged.run().trace()), keepsSiblings(judged));
     }
 
-    /** Whether the store keeps concurrent versions. They may never meet in a run, so the set-up is checked, too. */
+    /**
+     * Whether the store keeps concurrent versions. They may never meet in a run, so the set-up is
+     * checked, too.
+     */
     private static boolean keepsSiblings(Judged judged) {
         Settings settings = judged.variant().setup().cluster().settings();
         return (settings.has("versions") && !settings.choice("versions").equals("last-write-wins"))

@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Draws the operations per second over time, with a line for each outcome: ok, failed and timed out. */
+/**
+ * Draws the operations per second over time, with a line for each outcome: ok, failed and timed
+ * out.
+ */
 public final class ThroughputChart extends Chart {
     public ThroughputChart() {
         super(

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Plots the read latency of each variant against its staleness: the trade-off of Abadi's PACELC ("else latency or
- * consistency", 2012). It shows the first phase that has a stale read.
+ * Plots the read latency of each variant against its staleness: the trade-off of Abadi's PACELC
+ * ("else latency or consistency", 2012). It shows the first phase that has a stale read.
  */
 public final class LatencyStalenessComparison extends Comparison {
     private static final int FEWEST_VARIANTS = 3;
@@ -55,7 +55,10 @@ public final class LatencyStalenessComparison extends Comparison {
         return hasPlace(line) && line.row().stale().any() ? line.row().stale().maxMillis() : 0;
     }
 
-    /** Whether a line has both coordinates. Refused reads have no latency, and unanswered ones no staleness. */
+    /**
+     * Whether a line has both coordinates. Refused reads have no latency, and unanswered ones no
+     * staleness.
+     */
     private static boolean hasPlace(Line line) {
         return line.requests().median().exists() && line.requests().answeredPercent() > 0;
     }

@@ -117,7 +117,9 @@ public final class VisibilityComparison extends Comparison {
 
     @Override
     public Optional<Figure> draw(Report report) {
-        List<Judged> probed = report.variants().stream().filter(judged -> !judged.run().trace().visibility().isEmpty()).toList();
+        List<Judged> probed = report.variants().stream()
+                .filter(judged -> !judged.run().trace().visibility().isEmpty())
+                .toList();
         if (probed.isEmpty()) {
             return Optional.empty();
         }
@@ -134,8 +136,9 @@ public final class VisibilityComparison extends Comparison {
         double end = last > 0 ? last : 1;
         List<Series> series = new ArrayList<>();
         curves.forEach(curve -> series.add(line(curve, curve.key(curves.size()), end)));
-        List<Curve> published =
-                curves.stream().filter(curve -> curve.stale() && !curve.diamonds().isEmpty()).toList();
+        List<Curve> published = curves.stream()
+                .filter(curve -> curve.stale() && !curve.diamonds().isEmpty())
+                .toList();
         published.forEach(curve ->
                 series.add(new Series.Points("", curve.role(), Shape.DIAMOND, curve.diamonds())));
         if (!published.isEmpty()) {
@@ -168,7 +171,8 @@ public final class VisibilityComparison extends Comparison {
         String shared = settings(probed.getFirst().variant().values().stream()
                 .filter(value -> value.rank() == Rank.QUORUM || value.rank() == Rank.BACKGROUND)
                 .filter(value -> !differing.contains(value)));
-        List<String> keys = curves.stream().map(curve -> curve.key(curves.size())).toList();
+        List<String> keys =
+                curves.stream().map(curve -> curve.key(curves.size())).toList();
         return new Figure.Heading(
                 title(),
                 shared,
@@ -177,7 +181,10 @@ public final class VisibilityComparison extends Comparison {
                 "");
     }
 
-    /** The stated values of the store and the network. Those of a probing client only decide how many trials there are, and when. */
+    /**
+     * The stated values of the store and the network. Those of a probing client only decide how
+     * many trials there are, and when.
+     */
     private static String settings(Stream<SetupValue> values) {
         List<SetupValue> shown = values.filter(
                         value -> value.party().isEmpty() && value.rank() != Rank.DEFAULT)

@@ -123,7 +123,10 @@ final class HazelcastNode extends HostedNode {
                 ConcurrencyUtil.CALLER_RUNS);
     }
 
-    /** The response to a failed request; null if its outcome is unknown. Hazelcast repeats any operation after these three exceptions. */
+    /**
+     * The response to a failed request; null if its outcome is unknown. Hazelcast repeats any
+     * operation after these three exceptions.
+     */
     private @Nullable Response refusal(Request request, Throwable failure) {
         if (failure instanceof NotLeaderException other) {
             return redirect(request, other.getLeaderUuid());

@@ -17,7 +17,10 @@ import dev.anachron.spi.Settings;
 
 import java.util.List;
 
-/** Offers Hazelcast 5.4.0's unmodified Raft as the protocol {@code hazelcast}. The settings' defaults are those of its {@code RaftAlgorithmConfig}. */
+/**
+ * Offers Hazelcast 5.4.0's unmodified Raft as the protocol {@code hazelcast}. The settings'
+ * defaults are those of its {@code RaftAlgorithmConfig}.
+ */
 public final class HazelcastProtocol implements Protocol {
     static {
         // The library catches a failed assert and goes on, so with asserts it would not behave as

@@ -27,7 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Gives Hazelcast's Raft node the simulator's thread, network and state machine. It follows Hazelcast's {@code NodeEngineRaftIntegration}. */
+/**
+ * Gives Hazelcast's Raft node the simulator's thread, network and state machine. It follows
+ * Hazelcast's {@code NodeEngineRaftIntegration}.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // the library cancels no task
 record Integration(
         ScheduledExecutorService executor,
@@ -60,7 +63,9 @@ record Integration(
         }
     }
 
-    /** Messages and requests arrive on the group's partition thread, which runs such a task at once. */
+    /**
+     * Messages and requests arrive on the group's partition thread, which runs such a task at once.
+     */
     @Override
     public void execute(Runnable task) {
         try {
@@ -75,7 +80,10 @@ record Integration(
         executor.execute(() -> execute(task));
     }
 
-    /** The timer only submits the task, since a scheduled task's exception would be hidden in its future. */
+    /**
+     * The timer only submits the task, since a scheduled task's exception would be hidden in its
+     * future.
+     */
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
         executor.schedule(() -> submit(task), delay, unit);

@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves Hazelcast's term, vote, log and snapshots in the node's simulated journal, restores them after a restart, and
- * reports changes of the log to the checkers. It flushes only what the Javadoc of {@link RaftStateStore} demands.
+ * Saves Hazelcast's term, vote, log and snapshots in the node's simulated journal, restores them
+ * after a restart, and reports changes of the log to the checkers. It flushes only what the Javadoc
+ * of {@link RaftStateStore} demands.
  */
 final class JournalStore implements RaftStateStore {
     private final Journal journal;

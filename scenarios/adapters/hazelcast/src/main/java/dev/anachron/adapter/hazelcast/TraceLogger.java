@@ -6,7 +6,10 @@ import java.util.function.BiConsumer;
 import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
-/** Passes Hazelcast's log lines, from the level {@code INFO} on, to the trace. It can also rethrow the exceptions that Hazelcast only logs. */
+/**
+ * Passes Hazelcast's log lines, from the level {@code INFO} on, to the trace. It can also rethrow
+ * the exceptions that Hazelcast only logs.
+ */
 final class TraceLogger extends AbstractLogger {
     private final BiConsumer<String, String> lines;
     private final boolean rethrows;

@@ -8,7 +8,10 @@ import com.hazelcast.spi.impl.InternalCompletableFuture;
 import dev.anachron.adapter.hazelcast.Group.Member;
 import org.junit.jupiter.api.Test;
 
-/** A follower does not find the entry before the leader's, because it is the last one of its snapshot. */
+/**
+ * A follower does not find the entry before the leader's, because it is the last one of its
+ * snapshot.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // the test looks at the members instead
 class EntryAfterSnapshotIT {
     private final Group group =

@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raft nodes without persistence, as in Hazelcast's open-source edition. A test delivers each message and fires each timer by
- * hand. Messages between two members keep their order. No class of Anachron takes part.
+ * Raft nodes without persistence, as in Hazelcast's open-source edition. A test delivers each
+ * message and fires each timer by hand. Messages between two members keep their order. No class of
+ * Anachron takes part.
  */
 final class Group {
     private static final AtomicLong NOW_MILLIS = new AtomicLong();
@@ -121,7 +122,9 @@ final class Group {
         }
     }
 
-    /** Its state machine is a list. A write appends its text, and the query "read" returns the list. */
+    /**
+     * Its state machine is a list. A write appends its text, and the query "read" returns the list.
+     */
     final class Member implements InvocationHandler {
         final RaftEndpoint endpoint;
         final RaftNodeImpl raft;

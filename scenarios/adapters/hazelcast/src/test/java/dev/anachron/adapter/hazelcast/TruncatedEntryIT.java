@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-/** A write fails with an exception after which Hazelcast repeats it, and is committed all the same. */
+/**
+ * A write fails with an exception after which Hazelcast repeats it, and is committed all the same.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // the test looks at the members instead
 class TruncatedEntryIT {
     private final Group group = new Group(5);

@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jgroups.protocols.raft.RaftHeader;
 
-/** Delivers messages between two processes once and in order, as {@code NAKACK2} and {@code UNICAST3} of JGroups do. */
+/**
+ * Delivers messages between two processes once and in order, as {@code NAKACK2} and
+ * {@code UNICAST3} of JGroups do.
+ */
 final class Connection {
     private static final FieldText HEADERS = FieldText.PLAIN.without("prot_id");
 
@@ -23,7 +26,9 @@ final class Connection {
     private long resendUpTo;
     private long delivered;
 
-    /** A message of the library; {@code protocol} is the id of the JGroups protocol that it is for. */
+    /**
+     * A message of the library; {@code protocol} is the id of the JGroups protocol that it is for.
+     */
     record Body(short protocol, RaftHeader header, List<Entry> entries) {}
 
     /** The sender will not repeat the packets before {@code oldest}. */

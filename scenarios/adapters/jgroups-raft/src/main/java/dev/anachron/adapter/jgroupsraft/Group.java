@@ -12,14 +12,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Keeps one process's view, its list of the group's members, from the heartbeats that it hears. It follows the rules of
- * JGroups, whose own membership protocols need threads. The first member is the coordinator: it removes silent members,
- * admits new ones and merges views. If the coordinator is silent, the next member takes over.
+ * Keeps one process's view, its list of the group's members, from the heartbeats that it hears. It
+ * follows the rules of JGroups, whose own membership protocols need threads. The first member is
+ * the coordinator: it removes silent members, admits new ones and merges views. If the coordinator
+ * is silent, the next member takes over.
  */
 final class Group {
     private static final int SILENT_ROUNDS = 4;
 
-    /** JGroups orders members by their random addresses. Ordering by node name first makes the coordinator predictable for a scenario. */
+    /**
+     * JGroups orders members by their random addresses. Ordering by node name first makes the
+     * coordinator predictable for a scenario.
+     */
     private static final Comparator<Member> ORDER =
             Comparator.comparing(Member::node).thenComparing(Comparator.naturalOrder());
 
@@ -29,7 +33,10 @@ final class Group {
     private View view = new View(0, List.of());
     private long round;
 
-    /** The members, with the coordinator first. A process that has not joined yet has the empty view 0. */
+    /**
+     * The members, with the coordinator first. A process that has not joined yet has the empty view
+     * 0.
+     */
     record View(long id, List<Member> members) {
         boolean isLedBy(Member member) {
             return members.indexOf(member) == 0;
@@ -97,7 +104,10 @@ final class Group {
         return ORDER.compare(self, peer) < 0;
     }
 
-    /** Adds joining peers and the views of later coordinators. Like JGroups' {@code NO_DUPES}, it admits no second process of a node. */
+    /**
+     * Adds joining peers and the views of later coordinators. Like JGroups' {@code NO_DUPES}, it
+     * admits no second process of a node.
+     */
     private List<Member> withNewMembers(List<Member> members) {
         heard.forEach((peer, last) -> {
             List<Member> others =

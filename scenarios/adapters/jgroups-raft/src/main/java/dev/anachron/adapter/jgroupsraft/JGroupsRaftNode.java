@@ -25,8 +25,9 @@ import org.jgroups.stack.Protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs JGroups-raft as one simulated node. It builds the stack of transport, {@code ELECTION} and {@code RAFT}, passes
- * client requests and operators' instructions to it, and applies committed commands to the registers.
+ * Runs JGroups-raft as one simulated node. It builds the stack of transport, {@code ELECTION} and
+ * {@code RAFT}, passes client requests and operators' instructions to it, and applies committed
+ * commands to the registers.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // operators get no answer, and heartbeats never end
 final class JGroupsRaftNode extends HostedNode implements StateMachine {
@@ -137,7 +138,10 @@ final class JGroupsRaftNode extends HostedNode implements StateMachine {
         }
     }
 
-    /** Outside of a commit, the library replays its log at the start, and later runs reads that have no entry. */
+    /**
+     * Outside of a commit, the library replays its log at the start, and later runs reads that have
+     * no entry.
+     */
     @Override
     public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse) {
         Described command = commands.decode(data, offset, length);

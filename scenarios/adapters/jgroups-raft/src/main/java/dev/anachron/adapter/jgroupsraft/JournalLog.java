@@ -14,8 +14,9 @@ import org.jgroups.protocols.raft.LogEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The library's log, kept in the node's simulated journal; it also reports each change to the checkers. It writes and
- * flushes when the library's {@code FileBasedLog} does with {@code log_use_fsync}, and has no snapshots.
+ * The library's log, kept in the node's simulated journal; it also reports each change to the
+ * checkers. It writes and flushes when the library's {@code FileBasedLog} does with
+ * {@code log_use_fsync}, and has no snapshots.
  */
 final class JournalLog extends InMemoryLog {
     private final Journal journal;
@@ -88,7 +89,10 @@ final class JournalLog extends InMemoryLog {
         return index == commitIndex() ? this : write(new Commit(index));
     }
 
-    /** Like {@code FileBasedLog}, it replaces the saved term by that of the entries, even by a lower one. */
+    /**
+     * Like {@code FileBasedLog}, it replaces the saved term by that of the entries, even by a lower
+     * one.
+     */
     @Override
     public long append(long index, LogEntries added) {
         if (index != entries.size() + 1) {

@@ -14,8 +14,9 @@ import org.jgroups.util.Runner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code ELECTION} with tasks in place of its voting thread. That thread blocks in the middle of {@code runVotingProcess}, so each
- * round calls the method twice. The first call ends at the wait. In the second one, the steps before the wait have no effect.
+ * {@code ELECTION} with tasks in place of its voting thread. That thread blocks in the middle of
+ * {@code runVotingProcess}, so each round calls the method twice. The first call ends at the wait.
+ * In the second one, the steps before the wait have no effect.
  */
 final class ThreadlessElection extends ELECTION {
     private final ScheduledExecutorService executor;
@@ -34,7 +35,9 @@ final class ThreadlessElection extends ELECTION {
         replace("votes", new Votes());
     }
 
-    /** Sets a field of the library by reflection, since it has no setter, and returns the old value. */
+    /**
+     * Sets a field of the library by reflection, since it has no setter, and returns the old value.
+     */
     private Object replace(String name, Object value) {
         return Unchecked.call(() -> {
             Field field = BaseElection.class.getDeclaredField(name);

@@ -9,8 +9,8 @@ import org.jgroups.util.Runner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code RAFT} with tasks in place of the thread that works off its queue. The library's own {@code synchronous} mode would skip
- * {@code process}, which is the code that runs in production.
+ * {@code RAFT} with tasks in place of the thread that works off its queue. The library's own
+ * {@code synchronous} mode would skip {@code process}, which is the code that runs in production.
  */
 final class ThreadlessRaft extends RAFT {
     private final ScheduledExecutorService executor;
@@ -57,7 +57,10 @@ final class ThreadlessRaft extends RAFT {
         });
     }
 
-    /** On an empty queue the library resends, so such a call must wait for the whole timeout of its poll. */
+    /**
+     * On an empty queue the library resends, so such a call must wait for the whole timeout of its
+     * poll.
+     */
     @Override
     protected void processQueue() {
         if (idle != null) {

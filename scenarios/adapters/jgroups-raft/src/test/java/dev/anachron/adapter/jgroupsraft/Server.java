@@ -20,7 +20,10 @@ import org.jgroups.util.Runner;
 import org.jgroups.util.Util;
 import org.jspecify.annotations.Nullable;
 
-/** One of the members A, B and C, with a real {@code FileBasedLog}. The test is its network and the thread of its queue. */
+/**
+ * One of the members A, B and C, with a real {@code FileBasedLog}. The test is its network and the
+ * thread of its queue.
+ */
 final class Server extends RAFT implements StateMachine, AutoCloseable {
     final List<String> applied = new ArrayList<>();
     private final List<Message> sent = new ArrayList<>();
@@ -46,7 +49,10 @@ final class Server extends RAFT implements StateMachine, AutoCloseable {
         start();
     }
 
-    /** Installs a view and the result of its election, as {@code ELECTION} does. Messages under way are lost. */
+    /**
+     * Installs a view and the result of its election, as {@code ELECTION} does. Messages under way
+     * are lost.
+     */
     static void elect(long term, Server leader, Server... followers) {
         List<Server> all = new ArrayList<>(List.of(leader));
         all.addAll(List.of(followers));

@@ -20,7 +20,10 @@ import org.apache.kafka.raft.RaftMessageQueue;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 
-/** Release 4.4, in which channel and queue return the futures of responses, and several classes have moved. */
+/**
+ * Release 4.4, in which channel and queue return the futures of responses, and several classes have
+ * moved.
+ */
 final class Kafka44 implements Release {
 
     private record Entry(RaftMessage message, CompletableFuture<RaftMessage> future)

@@ -11,7 +11,10 @@ import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.server.common.serialization.RecordSerde;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a client's command to and from a record of KRaft's log: client, serial, function, expected value, new value and key, separated by spaces. */
+/**
+ * Converts a client's command to and from a record of KRaft's log: client, serial, function,
+ * expected value, new value and key, separated by spaces.
+ */
 enum ChangeSerde implements RecordSerde<Change> {
     INSTANCE;
 
@@ -21,7 +24,10 @@ enum ChangeSerde implements RecordSerde<Change> {
         return numbers(command) != null;
     }
 
-    /** The expected and the new value; null for an unsupported command. There are always two, so that the key comes last and may have spaces. */
+    /**
+     * The expected and the new value; null for an unsupported command. There are always two, so
+     * that the key comes last and may have spaces.
+     */
     private static @Nullable String numbers(Command command) {
         if (command instanceof Command.Read) {
             return numbers(Value.NIL, Value.NIL);

@@ -12,7 +12,10 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.QuorumConfig;
 
-/** Derives a KRaft node's configuration (id, voters, addresses and timeouts) from the scenario. The first node has the id 1, and a node's name is its host. */
+/**
+ * Derives a KRaft node's configuration (id, voters, addresses and timeouts) from the scenario. The
+ * first node has the id 1, and a node's name is its host.
+ */
 record Configuration(NodeContext context) {
     private static final int PORT = 9093;
 

@@ -12,7 +12,10 @@ import org.apache.kafka.raft.QuorumStateStore;
 import org.apache.kafka.raft.generated.QuorumStateData;
 import org.apache.kafka.server.common.KRaftVersion;
 
-/** KRaft's file {@code quorum-state}, on the node's journal. It keeps the same fields, and is flushed at each write, too. */
+/**
+ * KRaft's file {@code quorum-state}, on the node's journal. It keeps the same fields, and is
+ * flushed at each write, too.
+ */
 final class ElectionStore implements QuorumStateStore {
     private final Journal journal;
     private final Outbox out;

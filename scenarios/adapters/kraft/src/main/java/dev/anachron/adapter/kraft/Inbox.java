@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** KRaft's {@code RaftMessageQueue}. It never blocks, and remembers how long the library wanted to wait. */
+/**
+ * KRaft's {@code RaftMessageQueue}. It never blocks, and remembers how long the library wanted to
+ * wait.
+ */
 abstract class Inbox<T> {
     private final Deque<T> messages = new ArrayDeque<>();
     private long timeoutMillis;
@@ -24,7 +27,10 @@ abstract class Inbox<T> {
         return timeoutMillis;
     }
 
-    /** Whether there was a message or a wake-up since the last call, so that the library has more to do. */
+    /**
+     * Whether there was a message or a wake-up since the last call, so that the library has more to
+     * do.
+     */
     final boolean takeActivity() {
         boolean was = active || !isEmpty();
         active = false;

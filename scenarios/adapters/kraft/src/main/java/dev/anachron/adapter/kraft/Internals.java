@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumState;
 
-/** The two package-private members of {@link KafkaRaftClient} that Kafka's own simulation tests use, too. */
+/**
+ * The two package-private members of {@link KafkaRaftClient} that Kafka's own simulation tests use,
+ * too.
+ */
 final class Internals {
     private Internals() {}
 

@@ -19,8 +19,8 @@ import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 
 /**
- * KRaft's log on the node's journal, with the checks of Kafka's own log. It has no snapshots. The record at offset 0 is
- * Anachron's entry 1, so an end offset is the index of the last entry.
+ * KRaft's log on the node's journal, with the checks of Kafka's own log. It has no snapshots. The
+ * record at offset 0 is Anachron's entry 1, so an end offset is the index of the last entry.
  */
 abstract class JournalLog {
     private static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
@@ -29,7 +29,10 @@ abstract class JournalLog {
     private final LogWatcher watcher;
     private final List<StoredBatch> batches = new ArrayList<>();
 
-    /** Later batches are not yet in the journal, where a flush of the election state would save them, too. */
+    /**
+     * Later batches are not yet in the journal, where a flush of the election state would save
+     * them, too.
+     */
     private int flushedBatches;
 
     private long highWatermark;
@@ -105,7 +108,10 @@ abstract class JournalLog {
         return ByteBuffer.wrap(bytes.toByteArray());
     }
 
-    /** A truncation is saved at once, since the checkers take a recovered log for a prefix of the last one. */
+    /**
+     * A truncation is saved at once, since the checkers take a recovered log for a prefix of the
+     * last one.
+     */
     public final void truncateTo(long offset) {
         if (offset < highWatermark) {
             throw new IllegalArgumentException("the log is truncated to " + offset
@@ -162,7 +168,10 @@ abstract class JournalLog {
         highWatermark = to.offset();
     }
 
-    /** The leader appends its first batch before it handles another message, and that batch begins the epoch. */
+    /**
+     * The leader appends its first batch before it handles another message, and that batch begins
+     * the epoch.
+     */
     public final void initializeLeaderEpoch(int epoch) {}
 
     public final TopicPartition topicPartition() {

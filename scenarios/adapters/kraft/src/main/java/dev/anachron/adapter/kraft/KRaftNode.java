@@ -19,17 +19,25 @@ import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.server.common.Feature;
 import org.jspecify.annotations.Nullable;
 
-/** One replica of KRaft. This class builds its {@link KafkaRaftClient}, and polls it as Kafka's own driver thread does. */
+/**
+ * One replica of KRaft. This class builds its {@link KafkaRaftClient}, and polls it as Kafka's own
+ * driver thread does.
+ */
 final class KRaftNode extends HostedNode implements ExpirationService {
     private static final Release RELEASE = Release.onClassPath();
 
-    /** How long a leader holds a fetch for which it has no records; Kafka has no property for it. */
+    /**
+     * How long a leader holds a fetch for which it has no records; Kafka has no property for it.
+     */
     private static final int FETCH_WAIT_MILLIS = 500;
 
     /** A few polls without waiting are usual when a node changes its role. */
     private static final int POLLS_OF_A_BUSY_LOOP = 5;
 
-    /** Virtual time stands still in a busy loop, so the loop goes on after this time, or at the next message. */
+    /**
+     * Virtual time stands still in a busy loop, so the loop goes on after this time, or at the next
+     * message.
+     */
     private static final long BUSY_LOOP_STEP_MILLIS = 20;
 
     private final Inbox<?> inbox = RELEASE.inbox();
@@ -127,7 +135,10 @@ final class KRaftNode extends HostedNode implements ExpirationService {
         return executor().schedule(task, delayMillis, TimeUnit.MILLISECONDS);
     }
 
-    /** The next poll. It is a named class, since the trace names a timer after the class of its task. */
+    /**
+     * The next poll. It is a named class, since the trace names a timer after the class of its
+     * task.
+     */
     private final class Poll implements Runnable {
         @Override
         public void run() {

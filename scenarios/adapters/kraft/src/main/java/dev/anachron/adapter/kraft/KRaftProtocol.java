@@ -14,7 +14,10 @@ import dev.anachron.spi.Setting;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Kafka's KRaft, unmodified, with static voters. The defaults of the timeouts are those of its {@code QuorumConfig}. */
+/**
+ * Kafka's KRaft, unmodified, with static voters. The defaults of the timeouts are those of its
+ * {@code QuorumConfig}.
+ */
 public final class KRaftProtocol implements Protocol {
     static final List<Setting> TIMEOUTS = List.of(
             timeout("election-timeout", "1s"),
@@ -66,7 +69,10 @@ public final class KRaftProtocol implements Protocol {
                 KeptPromises.of("linearizable").when(Precondition.reads(ConsistencyLevel.STRONG)));
     }
 
-    /** A majority of the voters serves. Every node catches up, an observer while it has a bootstrap server. */
+    /**
+     * A majority of the voters serves. Every node catches up, an observer while it has a bootstrap
+     * server.
+     */
     @Override
     public Liveness liveness(Deployment deployment) {
         long observers = deployment.settings().number("observers");

@@ -19,8 +19,9 @@ import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.raft.RaftUtil;
 
 /**
- * KRaft's {@code NetworkChannel} on the simulated network: it sends requests as packets, and matches responses to them
- * by correlation id. As in {@code KafkaNetworkChannel}, a request fails if no response comes in time.
+ * KRaft's {@code NetworkChannel} on the simulated network: it sends requests as packets, and
+ * matches responses to them by correlation id. As in {@code KafkaNetworkChannel}, a request fails
+ * if no response comes in time.
  */
 abstract class Network {
     static final ListenerName LISTENER = new ListenerName("CONTROLLER");
@@ -48,7 +49,10 @@ abstract class Network {
             CompletableFuture<RaftResponse.Inbound> response,
             Future<?> timeout) {}
 
-    /** Fails a request. It is a named class, since the trace names a timer after the class of its task. */
+    /**
+     * Fails a request. It is a named class, since the trace names a timer after the class of its
+     * task.
+     */
     private final class RequestTimeout implements Runnable {
         private final RaftRequest.Outbound request;
 

@@ -8,8 +8,9 @@ import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 
 /**
- * What differs between releases of Kafka. Each implementation is compiled against its own release, and adds that release's
- * interfaces to the shared classes. The methods of those classes therefore have no {@code @Override}.
+ * What differs between releases of Kafka. Each implementation is compiled against its own release,
+ * and adds that release's interfaces to the shared classes. The methods of those classes therefore
+ * have no {@code @Override}.
  */
 interface Release {
 

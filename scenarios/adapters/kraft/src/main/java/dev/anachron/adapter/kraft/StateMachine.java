@@ -20,8 +20,9 @@ import org.apache.kafka.snapshot.SnapshotReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves clients' requests on a KRaft node, as Kafka's controller does: the leader appends each request to the log, and
- * answers when it is committed and applied to the registers. Eventual reads are answered at once.
+ * Serves clients' requests on a KRaft node, as Kafka's controller does: the leader appends each
+ * request to the log, and answers when it is committed and applied to the registers. Eventual reads
+ * are answered at once.
  */
 final class StateMachine implements RaftClient.Listener<Change> {
     private final RaftClient<Change> client;
@@ -58,7 +59,10 @@ final class StateMachine implements RaftClient.Listener<Change> {
         }
     }
 
-    /** Appends the request to the log; false if the node has resigned, which KRaft does not tell its listeners. */
+    /**
+     * Appends the request to the log; false if the node has resigned, which KRaft does not tell its
+     * listeners.
+     */
     private boolean append(Request request) {
         try {
             client.prepareAppend(leader.epoch(), List.of(Change.of(request)));

@@ -11,7 +11,8 @@ import java.util.List;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 
 /**
- * An uncompressed batch of records in <a href="https://kafka.apache.org/documentation/#recordbatch">Kafka's format</a>. That is the
+ * An uncompressed batch of records in
+ * <a href="https://kafka.apache.org/documentation/#recordbatch">Kafka's format</a>. That is the
  * same in all releases, unlike the names of the classes that read it.
  */
 @SuppressWarnings("ArrayRecordComponent") // the bytes are never changed or compared

@@ -9,7 +9,10 @@ import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Summarises a Kafka message for the trace by the few fields that explain a run. Kafka nests them in topics and partitions, among dozens of others. */
+/**
+ * Summarises a Kafka message for the trace by the few fields that explain a run. Kafka nests them
+ * in topics and partitions, among dozens of others.
+ */
 final class Summaries {
     private Summaries() {}
 

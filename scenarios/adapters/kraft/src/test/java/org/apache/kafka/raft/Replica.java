@@ -32,8 +32,9 @@ import org.apache.kafka.server.common.Feature;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 
 /**
- * A {@link KafkaRaftClient} whose clock and messages a test moves by hand. It is in Kafka's package for the constructor that takes
- * a queue. Its log holds one batch, which is all that these tests append.
+ * A {@link KafkaRaftClient} whose clock and messages a test moves by hand. It is in Kafka's package
+ * for the constructor that takes a queue. Its log holds one batch, which is all that these tests
+ * append.
  */
 final class Replica {
     private static final ListenerName LISTENER = new ListenerName("CONTROLLER");
@@ -106,7 +107,10 @@ final class Replica {
         }
     }
 
-    /** Delivers this replica's latest request to another one, and the response. Other messages are lost. */
+    /**
+     * Delivers this replica's latest request to another one, and the response. Other messages are
+     * lost.
+     */
     void ask(Replica other) {
         poll(3);
         RaftRequest.Outbound request = latestRequests.remove("n" + other.id);

@@ -6,7 +6,10 @@ import dev.anachron.base.NodeId;
 
 import io.microraft.RaftEndpoint;
 
-/** A node's address. Its hash code is that of its name, so the library's hash maps have the same order in every run. */
+/**
+ * A node's address. Its hash code is that of its name, so the library's hash maps have the same
+ * order in every run.
+ */
 record Endpoint(String name) implements RaftEndpoint, Described {
     static Endpoint of(NodeId node) {
         return new Endpoint(node.name());

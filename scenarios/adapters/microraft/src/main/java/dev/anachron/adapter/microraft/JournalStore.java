@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Saves MicroRaft's term, members, log and snapshots in the node's simulated journal, restores them after a restart,
- * and reports changes of the log to the checkers. Snapshots have one chunk, and nothing is ever deleted.
+ * Saves MicroRaft's term, members, log and snapshots in the node's simulated journal, restores them
+ * after a restart, and reports changes of the log to the checkers. Snapshots have one chunk, and
+ * nothing is ever deleted.
  */
 final class JournalStore implements RaftStore {
     private static final RaftModelFactory MODELS = new DefaultRaftModelFactory();

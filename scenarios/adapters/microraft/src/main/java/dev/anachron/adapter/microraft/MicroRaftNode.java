@@ -37,7 +37,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs MicroRaft as one simulated node: it passes messages and requests to the library, and is the library's executor, transport and state machine. */
+/**
+ * Runs MicroRaft as one simulated node: it passes messages and requests to the library, and is the
+ * library's executor, transport and state machine.
+ */
 @SuppressWarnings(
         "FutureReturnValueIgnored") // operators get no answer, and the library cancels no task
 final class MicroRaftNode extends HostedNode implements RaftNodeExecutor, Transport, StateMachine {

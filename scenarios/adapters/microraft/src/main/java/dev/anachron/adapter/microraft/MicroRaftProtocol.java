@@ -13,7 +13,10 @@ import dev.anachron.spi.Setting;
 
 import java.util.List;
 
-/** MicroRaft 0.7 or 0.9, unmodified. The defaults of the settings are those of its {@code RaftConfig}. */
+/**
+ * MicroRaft 0.7 or 0.9, unmodified. The defaults of the settings are those of its
+ * {@code RaftConfig}.
+ */
 public final class MicroRaftProtocol implements Protocol {
     static final ConsistencyLevel LEASE = new ConsistencyLevel("lease");
 

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The findings without Anachron. The build runs these tests with each release, and they assert what it does today. */
+/**
+ * The findings without Anachron. The build runs these tests with each release, and they assert what
+ * it does today.
+ */
 @SuppressWarnings("FutureReturnValueIgnored")
 class FindingsIT {
     private static final boolean EARLIER = Boolean.getBoolean("earlier-release");

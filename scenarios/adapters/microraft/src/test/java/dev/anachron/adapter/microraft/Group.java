@@ -26,7 +26,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Nodes of MicroRaft with its default settings, on one thread and a manual clock. It uses nothing of Anachron. */
+/**
+ * Nodes of MicroRaft with its default settings, on one thread and a manual clock. It uses nothing
+ * of Anachron.
+ */
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Group extends Clock {
     /** Which messages arrive. */
@@ -105,7 +108,9 @@ final class Group extends Clock {
                 .toList();
     }
 
-    /** The writes that the node has applied when it acknowledges this one; "none" if it does not. */
+    /**
+     * The writes that the node has applied when it acknowledges this one; "none" if it does not.
+     */
     String write(int node, String value) {
         return answer(node(node).replicate(value));
     }

@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The way in which an object can only grow. A search uses it to rule out answers early: a counter at 5 can never be read as 3. */
+/**
+ * The way in which an object can only grow. A search uses it to rule out answers early: a counter
+ * at 5 can never be read as 3.
+ */
 public enum Growth {
     /** Clients only add numbers that are not negative. */
     SUM,
@@ -44,7 +47,9 @@ public enum Growth {
         };
     }
 
-    /** Whether each answer has all elements of the one before it, but not always as its beginning. */
+    /**
+     * Whether each answer has all elements of the one before it, but not always as its beginning.
+     */
     public boolean gainsInTheMiddle(List<Value> answers) {
         boolean middle = false;
         for (int at = 1; appends() && at < answers.size(); at++) {

@@ -55,7 +55,10 @@ public final class Serialization {
         return members.get(operation);
     }
 
-    /** Whether a node of the order belongs to the serialization, or is a junction between those that do. */
+    /**
+     * Whether a node of the order belongs to the serialization, or is a junction between those that
+     * do.
+     */
     public boolean passes(int node) {
         return has(node) || order.isJunction(node);
     }
@@ -70,7 +73,10 @@ public final class Serialization {
         return growth;
     }
 
-    /** Whether the serialization is for a session guarantee: no read includes its client's later changes, and nil is a counter's 0. */
+    /**
+     * Whether the serialization is for a session guarantee: no read includes its client's later
+     * changes, and nil is a counter's 0.
+     */
     public boolean ofGuarantee() {
         return purpose != Purpose.MODEL;
     }
@@ -79,7 +85,10 @@ public final class Serialization {
         return new Serialization(order, members, judged, Growth.NONE, Purpose.MODEL);
     }
 
-    /** A lazy list with one serialization per client. Making all at once would take memory for clients times operations. */
+    /**
+     * A lazy list with one serialization per client. Making all at once would take memory for
+     * clients times operations.
+     */
     private static List<Serialization> perClient(
             Dependencies whole, IntFunction<Serialization> ofClient) {
         return new AbstractList<>() {
@@ -114,7 +123,10 @@ public final class Serialization {
                         i -> clients.isAnswerOf(client, i)));
     }
 
-    /** For consistent prefix: all changes, each session's in order, and all reads at any place that fits. */
+    /**
+     * For consistent prefix: all changes, each session's in order, and all reads at any place that
+     * fits.
+     */
     public static List<Serialization> ofPrefix(Dependencies whole) {
         return List.of(forModel(
                 Order.ofChanges(whole),
@@ -159,7 +171,8 @@ public final class Serialization {
 
     /**
      * For read your writes: one serialization per client, of its reads, each after the client's
-     * earlier changes, and of all changes. The changes of one object by one client are in order, too.
+     * earlier changes, and of all changes. The changes of one object by one client are in order,
+     * too.
      */
     public static List<Serialization> ofOwnChanges(Dependencies whole) {
         return perClient(whole, client -> {
@@ -175,7 +188,10 @@ public final class Serialization {
         });
     }
 
-    /** All changes, and some reads of one client in its order, each before the client's later changes. */
+    /**
+     * All changes, and some reads of one client in its order, each before the client's later
+     * changes.
+     */
     public static Serialization ofSequence(Order order, int[] reads, Growth growth) {
         if (reads.length > 0) {
             BitSet read = setOf(reads);
@@ -209,7 +225,9 @@ public final class Serialization {
         return set;
     }
 
-    /** Puts the operations that set the initial contents before all other changes and these reads. */
+    /**
+     * Puts the operations that set the initial contents before all other changes and these reads.
+     */
     private static void beginAfterContents(Order order, BitSet reads) {
         Dependencies deps = order.dependencies();
         int last = Dependencies.NONE;

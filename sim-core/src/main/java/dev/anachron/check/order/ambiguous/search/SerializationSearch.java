@@ -67,7 +67,10 @@ public final class SerializationSearch {
     /** A value of a register. */
     private record Wanted(int object, Value value) {}
 
-    /** The operations that were placed, and what they left in the objects. A hash of both tells most states apart at once. */
+    /**
+     * The operations that were placed, and what they left in the objects. A hash of both tells most
+     * states apart at once.
+     */
     private static final class State {
         private final long hash;
         private final BitSet placed;
@@ -209,7 +212,10 @@ public final class SerializationSearch {
         }
     }
 
-    /** Takes back what was placed since a choice. If all its changes were tried, remembers its state as a dead end. */
+    /**
+     * Takes back what was placed since a choice. If all its changes were tried, remembers its state
+     * as a dead end.
+     */
     private void backtrack(Choice to) {
         while (path.size() > to.length) {
             takeBack();
@@ -276,7 +282,10 @@ public final class SerializationSearch {
         return wanted == null || wanted.equals(values.value(held[deps.object(i)])) ? null : wanted;
     }
 
-    /** The changes that can come next. Those that produce a value for which an operation waits come first. */
+    /**
+     * The changes that can come next. Those that produce a value for which an operation waits come
+     * first.
+     */
     private int[] nextChanges() {
         List<Integer> found = new ArrayList<>();
         Map<Wanted, Integer> firstWaiting = new LinkedHashMap<>();

@@ -14,9 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link ObjectContents} for objects of any type: it numbers whole values, and applies commands to them.
- * Each copy and comparison is charged to the work budget, except the first copy for each change,
- * which the store also had to make.
+ * {@link ObjectContents} for objects of any type: it numbers whole values, and applies commands to
+ * them. Each copy and comparison is charged to the work budget, except the first copy for each
+ * change, which the store also had to make.
  */
 final class ValueContents implements ObjectContents {
     /** Comparing takes less time than copying and hashing, and no memory. */

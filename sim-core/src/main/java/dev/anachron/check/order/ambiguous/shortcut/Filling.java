@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 final class Filling {
     private static final int UNPLACED = Integer.MAX_VALUE;
     private static final long INFINITE_COST = Long.MAX_VALUE / 2;
-    /** How much the counter may grow between two sums that were read; larger gaps would take too long. */
+    /**
+     * How much the counter may grow between two sums that were read; larger gaps would take too
+     * long.
+     */
     private static final long LARGEST_GAP = 20_000;
 
     private final Dependencies deps;
@@ -27,7 +30,10 @@ final class Filling {
     private final int[] firstGap;
 
     private final int[] lastGap;
-    /** Varies the selection, in case the first one leaves too little for later gaps. 0 adds no randomness. */
+    /**
+     * Varies the selection, in case the first one leaves too little for later gaps. 0 adds no
+     * randomness.
+     */
     private final int salt;
     /** The changes of each chain. */
     private final List<int[]> chains;
@@ -50,8 +56,8 @@ final class Filling {
     }
 
     /**
-     * Ways to divide the changes into chains. The changes of an open client are tried in the order of their
-     * answers, in the order of their beginnings, and connection by connection.
+     * Ways to divide the changes into chains. The changes of an open client are tried in the order
+     * of their answers, in the order of their beginnings, and connection by connection.
      */
     static List<List<int[]>> divisionsIntoChains(Dependencies deps) {
         List<int[]> connections = changes(deps, Arrays.stream(deps.chains()));

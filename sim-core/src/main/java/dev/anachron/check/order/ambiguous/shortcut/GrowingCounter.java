@@ -47,7 +47,10 @@ public final class GrowingCounter {
     /** The sums that were read, in ascending order. */
     private final long[] sums;
 
-    /** By operation, the first and the last gap in which it can be. Gap 0 is before the smallest sum. */
+    /**
+     * By operation, the first and the last gap in which it can be. Gap 0 is before the smallest
+     * sum.
+     */
     private final int[] firstGap;
 
     private final int[] lastGap;
@@ -56,10 +59,16 @@ public final class GrowingCounter {
     private final int[] since;
 
     private final int[] until;
-    /** By operation, a change between it and the read in {@link #since}, if any. Then the sum must exceed that read's. */
+    /**
+     * By operation, a change between it and the read in {@link #since}, if any. Then the sum must
+     * exceed that read's.
+     */
     private final int[] changeSince;
 
-    /** By junction of the order, the neighbour that limits gaps most: a predecessor in the forward pass, a successor in the backward one. */
+    /**
+     * By junction of the order, the neighbour that limits gaps most: a predecessor in the forward
+     * pass, a successor in the backward one.
+     */
     private final int[] strictest;
 
     private GrowingCounter(Serialization goal, int[] sorted) {
@@ -99,7 +108,10 @@ public final class GrowingCounter {
                         .toArray());
     }
 
-    /** Whether the history has only one counter, to which clients only add, and only reads return its value. */
+    /**
+     * Whether the history has only one counter, to which clients only add, and only reads return
+     * its value.
+     */
     static boolean isOnlyObject(Dependencies deps) {
         for (int i = 0; i < deps.size(); i++) {
             Operation operation = deps.operation(i);
@@ -132,7 +144,10 @@ public final class GrowingCounter {
         return Arrays.binarySearch(sums, Operations.sum(deps.operation(read)));
     }
 
-    /** Finds the first and last gaps of all operations. Returns a breach if a read comes after a greater sum. */
+    /**
+     * Finds the first and last gaps of all operations. Returns a breach if a read comes after a
+     * greater sum.
+     */
     private @Nullable Verdict findGaps() {
         Incidence in = goal.order().byEnd();
         Incidence out = goal.order().byStart();
@@ -185,7 +200,10 @@ public final class GrowingCounter {
                         deps, equal ? new int[] {before, change, read} : new int[] {before, read}));
     }
 
-    /** How far an operation pushes its successors back. A read counts more than a change of its gap, since it ends the gap. */
+    /**
+     * How far an operation pushes its successors back. A read counts more than a change of its gap,
+     * since it ends the gap.
+     */
     private int strictness(int operation) {
         return operation < 0 ? -1 : 2 * firstGap[operation] + (isJudgedRead(operation) ? 1 : 0);
     }
@@ -289,7 +307,10 @@ public final class GrowingCounter {
                         deps, named.stream().mapToInt(Integer::intValue).toArray()));
     }
 
-    /** Whether all gaps could be filled. If not, there may still be a serialization. Call {@link #refuted} first. */
+    /**
+     * Whether all gaps could be filled. If not, there may still be a serialization. Call
+     * {@link #refuted} first.
+     */
     public boolean fits() {
         int tries = (int) Math.min(MAX_FILLINGS, FILLING_WORK / (sorted.length + 1L) + 1);
         List<List<int[]>> divisions = Filling.divisionsIntoChains(deps);

@@ -21,7 +21,10 @@ import java.util.Objects;
  * come from other clients.
  */
 public final class OwnAdditions {
-    /** The least sum of the optional additions, which a read may or may not include; every sum up to {@link #range} above it is possible, too. */
+    /**
+     * The least sum of the optional additions, which a read may or may not include; every sum up to
+     * {@link #range} above it is possible, too.
+     */
     private long leastSum;
 
     private long range;
@@ -51,7 +54,10 @@ public final class OwnAdditions {
 
     private OwnAdditions() {}
 
-    /** Whether clients only add to the object, and some choice of additions gives the sum of each read. If not, a search may still find one. */
+    /**
+     * Whether clients only add to the object, and some choice of additions gives the sum of each
+     * read. If not, a search may still find one.
+     */
     public static boolean explainReads(History object) {
         List<Operation> additions = object.operations().stream()
                 .filter(Operation::mayChange)
@@ -67,7 +73,10 @@ public final class OwnAdditions {
                                 && new OwnAdditions().hasPossibleSums(steps, additions));
     }
 
-    /** Other clients' additions may make up for a lost one. So no read may have an older version, or a smaller sum, than its client got for an addition. */
+    /**
+     * Other clients' additions may make up for a lost one. So no read may have an older version, or
+     * a smaller sum, than its client got for an addition.
+     */
     private static boolean noReadFallsBehind(List<SessionStep> session) {
         Version newest = Version.NONE;
         long greatest = Long.MIN_VALUE;
@@ -89,7 +98,10 @@ public final class OwnAdditions {
         return true;
     }
 
-    /** Follows one client's steps. An addition is optional from its beginning, and due for the reads that begin after its answer. */
+    /**
+     * Follows one client's steps. An addition is optional from its beginning, and due for the reads
+     * that begin after its answer.
+     */
     private boolean hasPossibleSums(List<SessionStep> session, List<Operation> smallestFirst) {
         for (Operation other : smallestFirst) {
             if (other.process() == Operation.BEFORE_ALL) {
@@ -127,7 +139,10 @@ public final class OwnAdditions {
         return -range - 1 <= delta && delta <= range + 1;
     }
 
-    /** Widens the range of possible sums by an addition that a read may or may not include, unless that leaves a gap. */
+    /**
+     * Widens the range of possible sums by an addition that a read may or may not include, unless
+     * that leaves a gap.
+     */
     private void addOptional(long delta) {
         if (leavesNoGap(delta)) {
             range += Math.abs(delta);
@@ -135,7 +150,10 @@ public final class OwnAdditions {
         }
     }
 
-    /** Whether the answer is the due additions plus optional ones, including the client's own that overlap the read. */
+    /**
+     * Whether the answer is the due additions plus optional ones, including the client's own that
+     * overlap the read.
+     */
     private boolean isPossibleSum(Value answer, Sums due) {
         long rest = Operations.number(answer) - due.all() - leastSum;
         return (answer instanceof Value.Int || (!due.any() && answer.equals(Value.NIL)))

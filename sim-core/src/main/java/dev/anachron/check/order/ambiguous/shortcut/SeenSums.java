@@ -131,7 +131,10 @@ public final class SeenSums {
         return all;
     }
 
-    /** Sorts changes by their invocation and reads by their answer, because a read may have seen changes that began while it ran. */
+    /**
+     * Sorts changes by their invocation and reads by their answer, because a read may have seen
+     * changes that began while it ran.
+     */
     private int[] inTimeOrder() {
         long[] moments = new long[deps.size()];
         long[] ranks = new long[deps.size()];
@@ -151,7 +154,10 @@ public final class SeenSums {
                 .toArray();
     }
 
-    /** Views only grow, so a read comes before the first answer to its client that had a greater sum. */
+    /**
+     * Views only grow, so a read comes before the first answer to its client that had a greater
+     * sum.
+     */
     private void moveOvertaken(int client, long[] moments, long[] ranks) {
         TreeMap<Long, Long> firstAt = new TreeMap<>();
         for (int read : deps.clientOrder().answers(client)) {
@@ -184,7 +190,10 @@ public final class SeenSums {
         return sum;
     }
 
-    /** Finds a view with the wanted sum. It starts from views with smaller sums, closest first, and then from what the client must see. */
+    /**
+     * Finds a view with the wanted sum. It starts from views with smaller sums, closest first, and
+     * then from what the client must see.
+     */
     private int @Nullable [] viewWithSum(int[] least, long wanted) {
         int tries = 0;
         steps = 0;
@@ -202,7 +211,10 @@ public final class SeenSums {
         return extended(least, wanted - sum(least));
     }
 
-    /** Extends a view by changes with the missing sum. The oldest come first, each with all that its client had seen. */
+    /**
+     * Extends a view by changes with the missing sum. The oldest come first, each with all that its
+     * client had seen.
+     */
     private int @Nullable [] extended(int[] view, long missing) {
         if (missing <= 0) {
             return missing == 0 ? view : null;

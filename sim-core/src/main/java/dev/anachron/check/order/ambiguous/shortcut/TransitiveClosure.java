@@ -63,7 +63,10 @@ final class TransitiveClosure {
         start.add(from);
     }
 
-    /** Finds the 64-bit words of its row in which {@code from} gains successors. Its predecessors can gain no others. */
+    /**
+     * Finds the 64-bit words of its row in which {@code from} gains successors. Its predecessors
+     * can gain no others.
+     */
     private void findGains(int from, int to) {
         gainedWords.cut(0);
         long[] known = row(from);

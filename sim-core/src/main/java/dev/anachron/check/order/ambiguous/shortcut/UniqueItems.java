@@ -29,15 +29,17 @@ import org.jspecify.annotations.Nullable;
  * in a shopping cart. A read that shows an item comes after its insertion, with no removal in
  * between. A read that lacks it comes before the insertion, or after a later removal.
  *
- * <p>This class adds the edges that are certain until no new ones follow. A cycle proves that there is no
- * serialization. Otherwise it chooses an order where two are possible. If this gives no cycle, a
- * serialization exists.
+ * <p>This class adds the edges that are certain until no new ones follow. A cycle proves that there
+ * is no serialization. Otherwise it chooses an order where two are possible. If this gives no
+ * cycle, a serialization exists.
  */
 public final class UniqueItems {
     /** The work for all serializations of one model, which takes a few seconds. */
     public static final long WORK = 1_000_000_000;
 
-    /** Longer histories would take too much memory, since every pair of operations needs one bit. */
+    /**
+     * Longer histories would take too much memory, since every pair of operations needs one bit.
+     */
     private static final int MAX_OPERATIONS = 20_000;
 
     private static final int MAX_ROUNDS = 50;
@@ -182,7 +184,10 @@ public final class UniqueItems {
                 Witness.evidence(deps, named.stream().mapToInt(i -> i).toArray()));
     }
 
-    /** The change that alone puts a read before its client's later reads; {@link Dependencies#NONE} for none. */
+    /**
+     * The change that alone puts a read before its client's later reads; {@link Dependencies#NONE}
+     * for none.
+     */
     private int changeAfter(int read) {
         Order order = goal.order();
         Incidence out = order.byStart();
@@ -245,7 +250,10 @@ public final class UniqueItems {
         return found.toArray();
     }
 
-    /** Whether a serialization was found. If not, there may still be one. Call {@link #refuted} first. */
+    /**
+     * Whether a serialization was found. If not, there may still be one. Call {@link #refuted}
+     * first.
+     */
     public boolean fits() {
         known.pass(reads, items, true);
         return !known.cycle && !work.exhausted();

@@ -132,7 +132,9 @@ class GrowingCounterTest {
                 + refuted.evidence().stream().map(e -> e.operation()).toList();
     }
 
-    /** A choice of who saw what that is a proof of causal consistency gives each client a view, too. */
+    /**
+     * A choice of who saw what that is a proof of causal consistency gives each client a view, too.
+     */
     @Test
     void whatKeepsCausalityGivesEachClientAView() {
         RandomStream random = RandomStream.root(6);
@@ -152,7 +154,10 @@ class GrowingCounterTest {
         assertThat(found).isEqualTo(1_129);
     }
 
-    /** c2 saw the 4 of c1 and added 2 to it; so c3, who sees no more than that 2, has seen too little. */
+    /**
+     * c2 saw the 4 of c1 and added 2 to it; so c3, who sees no more than that 2, has seen too
+     * little.
+     */
     @Test
     void aChangeComesWithAllThatItsClientHadSeen() {
         List<Operation> operations = new ArrayList<>();

@@ -109,7 +109,10 @@ class UniqueItemsTest {
         return named;
     }
 
-    /** Operations one after the other; some reads lack an item, or still have one that was taken out. */
+    /**
+     * Operations one after the other; some reads lack an item, or still have one that was taken
+     * out.
+     */
     private static List<Operation> drawn(RandomStream random) {
         List<Operation> operations = new ArrayList<>();
         List<Value> there = new ArrayList<>();
