@@ -194,9 +194,11 @@ public final class Judgement {
                     .filter(applies)
                     .toList();
         }
-        List<Checker> models = cluster.protocol().keepsSessions(cluster.settings())
-                ? WITH_SESSIONS
-                : Checkers.GENERAL;
+        boolean hasSessions = cluster.protocol().keepsSessions(cluster.settings());
+        List<Checker> models = WITH_SESSIONS.stream()
+                .filter(isAsked.or(
+                        checker -> hasSessions || !Checkers.OF_COORDINATION.contains(checker)))
+                .toList();
         List<Checker> specific = Checkers.OF_WORKLOADS.stream().filter(applies).toList();
         // Such a checker replaces the models, unless only the question names it.
         boolean replaces = specific.stream()
