@@ -25,14 +25,18 @@ final class StoredExpectations {
 
     private StoredExpectations() {}
 
-    /** Drops the promises about registers if the clients use logs. Their verdicts meant nothing. */
+    /**
+     * Drops the promises whose verdicts meant nothing: those about registers if the clients use
+     * logs, and those that the model of a system gets wrong.
+     */
     static Mapping withoutInapplicable(Mapping variant, Setup setup, Problems notices) {
-        if (!setup.usesLogs() || !(variant.value(EXPECT) instanceof Mapping expect)) {
+        if (!(variant.value(EXPECT) instanceof Mapping expect)) {
             return variant;
         }
         Mapping kept = expect;
         for (Entry entry : expect.entries()) {
-            if (!Checkers.appliesToLogs(SubjectNames.parse(Promise.keyFor(entry.key())))) {
+            if (SubjectNames.parse(Promise.keyFor(entry.key())) instanceof Promise promise
+                    && !applies(promise, setup)) {
                 notices.notice(
                         entry.place(),
                         "'" + entry.key() + "' does not apply to this data, and is left out");
@@ -40,6 +44,11 @@ final class StoredExpectations {
             }
         }
         return variant.with(EXPECT, kept);
+    }
+
+    private static boolean applies(Promise promise, Setup setup) {
+        return !setup.measuring().omits(promise)
+                && (!setup.usesLogs() || Checkers.appliesToLogs(promise));
     }
 
     /** Writes a bound above 1 for a share in percent, with its old meaning: 99 becomes 9900%. */

@@ -75,6 +75,21 @@ class StoredScenarioTest {
                 .hasMessageContaining("a server waits for its own disk");
     }
 
+    @Test
+    void aPromiseThatTheModelOfASystemGetsWrongIsLeftOut() throws Exception {
+        Source today = StoredScenario.of(new Source("s.yaml", """
+                duration: 1s
+                cluster: { system: couchdb, nodes: 3 }
+                clients: [{ name: c, workload: register }]
+                faults: [{ at: 100ms, for: 300ms, partition: one }]
+                expect: { durability: holds, convergence: holds }
+                """));
+
+        assertThat(ScenarioLoader.load(today, Overrides.NONE).resolvedYaml())
+                .contains("convergence")
+                .doesNotContain("durability");
+    }
+
     private static Source storedZooKeeper(String cluster, String fault) {
         return StoredScenario.of(new Source("s.yaml", """
                 duration: 1s
