@@ -64,7 +64,7 @@ public record CountedFailure(Subject subject, String noun, String clause, State 
                 .forEach(measure -> all.add(ofErrors(judged, measure)));
         all.add(new CountedFailure(
                 OUTAGE,
-                Measures.AVAILABILITY.noun(),
+                Measures.AVAILABILITY.label(),
                 "has a long outage",
                 LongestOutage.isLong(judged) ? State.FAILED : stateIfAbsent(judged, true)));
         ofCost(judged, subject).ifPresent(all::add);

@@ -47,7 +47,9 @@ public final class SweepLabels {
 
     /** @param authorLabels the author's own words, by the keys of measures */
     public static String ofQuantity(Subject subject, Map<String, String> authorLabels) {
-        String usual = (subject instanceof Measure ? "" : "chance of violating ") + subject.noun();
+        String usual = subject instanceof Measure measure
+                ? measure.words().noun()
+                : "chance of violating " + subject.noun();
         String ofWhole = authorLabels.getOrDefault(subject.whole().key(), usual);
         return authorLabels.getOrDefault(subject.key(), ofWhole) + subject.clientsSuffix();
     }

@@ -61,7 +61,7 @@ public final class Glossary {
                     "stale"),
             term(
                     "Availability is the share of the time in which clients get answers.",
-                    Measures.AVAILABILITY.noun()),
+                    Measures.AVAILABILITY.label()),
             term(
                     "A fencing token is a number that grows with each holder of a lock, so that storage"
                             + " can refuse a late one.",

@@ -12,15 +12,10 @@ public interface Measure extends Subject {
     @Override
     Family family();
 
-    @Override
-    default String noun() {
-        return words().noun();
-    }
-
     /** The noun with its clients: {@code median read latency (europe only)}. */
     @Override
     default String label() {
-        return noun() + clientsSuffix();
+        return words().noun() + clientsSuffix();
     }
 
     /** The clause for a value: {@code 3 reads were stale}. The amount is that value in words. */

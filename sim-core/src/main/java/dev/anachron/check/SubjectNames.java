@@ -11,6 +11,6 @@ public final class SubjectNames {
         return Promise.named(name)
                 .<Subject>map(promise -> promise)
                 .or(() -> Measures.named(name))
-                .orElseGet(() -> new Subject.Unknown(name));
+                .orElseGet(() -> name.isEmpty() ? Subject.NONE : new Subject.Unknown(name));
     }
 }

@@ -12,14 +12,14 @@ import java.util.Optional;
  */
 public interface Subject {
     /** The subject of a scenario without {@code about}. */
-    Subject NONE = new Unknown("");
+    Subject NONE = () -> "";
 
     Comparator<Subject> BY_KEY = Comparator.comparing(Subject::key);
 
     /** The name in scenarios and stored results. */
     String key();
 
-    /** The name in sentences, without an article and without the clients. */
+    /** The name in a sentence about a violation: {@code linearizability}. */
     default String noun() {
         return key();
     }

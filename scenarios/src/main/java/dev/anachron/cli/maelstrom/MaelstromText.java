@@ -74,7 +74,7 @@ final class MaelstromText {
                 Digits.grouped(history.count(Outcome.OK)) + " ok, "
                         + Digits.grouped(history.count(Outcome.FAIL)) + " failed, "
                         + Digits.grouped(history.count(Outcome.INFO)) + " unknown"));
-        rows.add(List.of(Measures.AVAILABILITY.noun(), number(Measures.OK_FRACTION)));
+        rows.add(List.of(Measures.AVAILABILITY.label(), number(Measures.OK_FRACTION)));
         rows.add(List.of("msgs-per-op", number(Measures.SERVER_MESSAGES) + " between servers"));
         if (!Double.isNaN(measure(StableLatency.ALL.getLast()))) {
             rows.add(List.of(

@@ -139,7 +139,7 @@ class PrimaryBackupSafetyTest {
     /** That nothing is lost does not make reads fresh; a primary that knows when to stop does. */
     @Example
     void underALeaseReadsAreFreshToo() {
-        List<String> promise = List.of("linearizable");
+        List<Promise> promise = List.of(Promise.LINEARIZABLE);
         assertThat(broken(promise, "replication", "semi-sync", "fencing", "lease"))
                 .isEmpty();
         assertThat(broken(promise, "replication", "semi-sync", "fencing", "none"))

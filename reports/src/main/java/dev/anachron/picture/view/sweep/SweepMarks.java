@@ -45,7 +45,7 @@ final class SweepMarks {
     private final List<Series.Point> unanswered = new ArrayList<>();
     private final List<Series.Point> violationPoints = new ArrayList<>();
     /** The promises that broke at every one of the {@code violationPoints}. */
-    private final Set<Subject> commonPromises = new TreeSet<>();
+    private final Set<Subject> commonPromises = new TreeSet<>(Subject.BY_KEY);
 
     /**
      * The share of failed requests at the latest point of the current line, in steps from 0 to
