@@ -58,6 +58,14 @@ class EverySubjectTest {
     }
 
     @Test
+    void aPromiseHasBothClausesOrNeither() {
+        assertThat(PROMISES)
+                .as("the promises with only one of the clauses kept and broken")
+                .filteredOn(promise -> hasOwnKeptClause(promise) != hasOwnBrokenClause(promise))
+                .isEmpty();
+    }
+
+    @Test
     void eachStepRuleHasItsPromise() {
         assertThat(Stream.of(StepRule.values())
                         .map(StepRule::text)
@@ -108,6 +116,14 @@ class EverySubjectTest {
             })
     void anUnknownNameStaysUnknown(String name) {
         assertThat(SubjectNames.parse(name)).isEqualTo(new Subject.Unknown(name));
+    }
+
+    private static boolean hasOwnKeptClause(Promise promise) {
+        return !promise.kept().equals(new Subject.Unknown(promise.noun()).kept());
+    }
+
+    private static boolean hasOwnBrokenClause(Promise promise) {
+        return !promise.broken().equals(new Subject.Unknown(promise.noun()).broken());
     }
 
     private static void assertParsed(List<? extends Subject> subjects) {

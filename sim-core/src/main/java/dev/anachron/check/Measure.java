@@ -80,7 +80,6 @@ public interface Measure extends Subject {
 
     /** As {@link #measurement}, for a number that is already known. */
     default Measurement marking(double number, Dossier run) {
-
         return new Measurement(
                 number,
                 Double.isFinite(number) && isLowerBound(run, clients()),

@@ -1,6 +1,9 @@
 package dev.anachron.check;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.order.version.WriteOrder;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * Small histories and what everybody says of them, word for word. A transcript is both: a title
@@ -36,6 +40,18 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class TranscriptsTest {
     private static final Path FOLDER = Path.of("src", "test", "resources", "golden", "check");
+
+    private static final List<String> TRANSCRIPTS =
+            List.of("registers", "sessions", "objects", "logs", "replicas", "locks");
+
+    /** The promises whose examples are in other tests. */
+    private static final List<Promise> WITHOUT_TRANSCRIPT = List.of(
+            Promise.AGREEMENT,
+            Promise.CLOCK_CONDITION,
+            Promise.INTEGRITY,
+            Promise.STRONG_CLOCK_CONDITION,
+            Promise.TERMINATION,
+            Promise.VALIDITY);
 
     /** A history and its trace, as they stand in the transcript. */
     private record Story(String input) {
@@ -66,9 +82,31 @@ class TranscriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"registers", "sessions", "objects", "logs", "replicas", "locks"})
+    @FieldSource("TRANSCRIPTS")
     void verdicts(String name) throws IOException {
         assertTold(name, TranscriptsTest::judge);
+    }
+
+    @Test
+    void eachGeneralCheckerAcceptsAHistoryAndRejectsOne() throws IOException {
+        List<Story> stories = new ArrayList<>();
+        for (String name : TRANSCRIPTS) {
+            stories.addAll(stories(name));
+        }
+
+        assertThat(Checkers.GENERAL.stream()
+                        .filter(checker -> !finds(checker, Status.VALID, stories)
+                                || !finds(checker, Status.INVALID, stories))
+                        .map(Checker::promise))
+                .as("the promises that lack an accepted or a rejected history in golden/check")
+                .isSubsetOf(WITHOUT_TRANSCRIPT);
+    }
+
+    private static boolean finds(Checker checker, Status status, List<Story> stories) {
+        return stories.stream()
+                .filter(story -> story.traced() || !checker.needsTrace())
+                .map(story -> checker.judge(new Dossier(story.history(), story.trace())))
+                .anyMatch(verdict -> verdict.tested() && verdict.status() == status);
     }
 
     @Test
