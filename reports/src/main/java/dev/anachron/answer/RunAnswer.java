@@ -154,7 +154,7 @@ final class RunAnswer {
     private Optional<String> absentHarms() {
         return Stream.of(Measures.STALE_READS, Measures.LOST_WRITES)
                 .filter(harm -> report.variants().stream()
-                        .allMatch(variant -> harm == Measures.LOST_WRITES
+                        .allMatch(variant -> harm.is(Measures.LOST_WRITES)
                                 ? Harm.lostNothing(variant)
                                 : Findings.number(variant, harm) == 0
                                         && variant.history().reads().anyMatch(Operation::ok)))

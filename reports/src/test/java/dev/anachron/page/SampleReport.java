@@ -263,7 +263,7 @@ final class SampleReport {
 
     private static List<Judged.Measured> measures(long stale, boolean unchecked) {
         return List.of(
-                measured("stale-reads", "Reads that returned an old value.", stale),
+                measured("stale-reads", "Reads that returned an old value.", (double) stale),
                 measured("staleness.p99", "How old they were.", 3612.5),
                 measured("latency.read.answered.p50", "Median of reads.", 5.02),
                 measured("latency.read.answered.p99", "Tail of reads.", 7.98),

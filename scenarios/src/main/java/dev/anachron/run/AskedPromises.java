@@ -7,13 +7,16 @@ import java.util.List;
 
 /** The promises by which a user wants a recorded history to be judged. */
 public sealed interface AskedPromises {
-    AskedPromises ALL = new All();
 
     /** All promises that fit the history's objects. */
     record All() implements AskedPromises {}
 
     /** Only these promises, in the user's order. */
     record Only(List<Promise> promises) implements AskedPromises {}
+
+    static AskedPromises all() {
+        return new All();
+    }
 
     static AskedPromises only(Promise... promises) {
         return new Only(List.of(promises));

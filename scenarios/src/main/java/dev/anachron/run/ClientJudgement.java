@@ -95,7 +95,7 @@ public final class ClientJudgement {
     public static List<Finding> deciding(Judged judged) {
         return IsolationChecker.judges(judged.history())
                 ? TransactionJudgement.deciding(KnownOrder.ALL, judged.findings(), List.of())
-                : HistoryJudgement.deciding(judged.findings(), AskedPromises.ALL);
+                : HistoryJudgement.deciding(judged.findings(), AskedPromises.all());
     }
 
     private static List<Finding> findings(History history) {
@@ -108,7 +108,7 @@ public final class ClientJudgement {
                     checker -> checker.judge(dossier));
         }
         List<Finding> findings =
-                new ArrayList<>(new ModelJudgement(history, null).findings(AskedPromises.ALL));
+                new ArrayList<>(new ModelJudgement(history, null).findings(AskedPromises.all()));
         NothingLost lossChecker = history.circumstances().finalReadsNanos() == SimTime.NEVER
                 ? NothingLost.ofSets(history)
                 : NothingLost.BY_FINAL_READS;

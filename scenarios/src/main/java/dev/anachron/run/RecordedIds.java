@@ -59,7 +59,7 @@ final class RecordedIds {
                 two.get(0).numbered(0),
                 second.part(repeated, second.outcome(), second.value()).numbered(1)));
         List<Subject> broken = Findings.subjects(
-                new ModelJudgement(duplicate, null).findings(AskedPromises.ALL),
+                new ModelJudgement(duplicate, null).findings(AskedPromises.all()),
                 Verdict.Status.INVALID);
         return findings.stream()
                 .map(finding -> finding.status() == Verdict.Status.VALID

@@ -109,7 +109,7 @@ public final class OneJudge {
             throws IllFormedHistoryException {
         SortedMap<String, String> checked = new TreeMap<>();
         new ModelJudgement(HistoryFile.read(file, HistoryFile.As.IT_SAYS).history(), null)
-                .findings(AskedPromises.ALL)
+                .findings(AskedPromises.all())
                 .forEach(finding -> {
                     Verdict verdict = finding.verdict();
                     checked.put(

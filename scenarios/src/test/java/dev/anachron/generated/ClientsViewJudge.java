@@ -68,7 +68,7 @@ final class ClientsViewJudge implements Judge {
         if (!result.transactions()) {
             return new ModelJudgement(
                             ClientsView.withoutVersions(result.run().history()), Judges.BUDGET)
-                    .findings(AskedPromises.ALL);
+                    .findings(AskedPromises.all());
         }
         if (!ValuesJudge.startsAlike(result)
                 || !ClientsView.tellsAll(result)

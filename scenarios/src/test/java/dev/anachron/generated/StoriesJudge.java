@@ -97,7 +97,7 @@ final class StoriesJudge implements Judge {
         List<Object> all = new ArrayList<>();
         Dossier run = Dossier.ofClients(history);
         new ModelJudgement(history, Judges.BUDGET)
-                .findings(AskedPromises.ALL)
+                .findings(AskedPromises.all())
                 .forEach(one -> all.add(one.verdict().status()));
         all.add(NothingLost.BY_FINAL_READS.judge(run).status());
         Stream.of("lost-writes", "lost-items", "lost-additions")

@@ -74,7 +74,7 @@ class ClassNotationTest {
     private List<String> verdicts(String text) throws Exception {
         ReadHistory read = HistoryFile.read(
                 Files.writeString(folder.resolve("h.txt"), text), HistoryFile.As.IT_SAYS);
-        List<Finding> findings = HistoryJudgement.of(read, AskedPromises.ALL, null);
+        List<Finding> findings = HistoryJudgement.of(read, AskedPromises.all(), null);
         Predicate<Promise> held = model -> findings.stream()
                 .anyMatch(one -> one.subject() == model && one.status() == Verdict.Status.VALID);
         assertThat(SerialOrder.of(read.history(), held).isPresent())

@@ -83,7 +83,7 @@ class EarnedVerdictsTest {
         return read == null
                 ? new ModelJudgement(
                                 HistoryFile.read(file, HistoryFile.As.IT_SAYS).history(), BUDGET)
-                        .findings(AskedPromises.ALL)
+                        .findings(AskedPromises.all())
                 : TransactionJudgement.of(read.transactions(), List.of(), BUDGET);
     }
 }

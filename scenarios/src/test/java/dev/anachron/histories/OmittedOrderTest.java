@@ -101,6 +101,6 @@ class OmittedOrderTest {
         return read != null
                 ? TransactionJudgement.of(read, List.of(), null)
                 : HistoryJudgement.of(
-                        HistoryFile.read(file, HistoryFile.As.IT_SAYS), AskedPromises.ALL, null);
+                        HistoryFile.read(file, HistoryFile.As.IT_SAYS), AskedPromises.all(), null);
     }
 }

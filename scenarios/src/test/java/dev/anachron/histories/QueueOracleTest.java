@@ -88,7 +88,7 @@ class QueueOracleTest {
         List<Operation> operations = parts.stream().map(Part::operation).toList();
         Map<String, Status> verdicts = new TreeMap<>();
         new ModelJudgement(new History(operations), null)
-                .findings(AskedPromises.ALL)
+                .findings(AskedPromises.all())
                 .forEach(finding -> verdicts.put(finding.subject().key(), finding.status()));
         BiPredicate<Part, Part> ofClient = (first, second) -> first.call == second.call
                 ? isEmpty(second.operation) && !isEmpty(first.operation)

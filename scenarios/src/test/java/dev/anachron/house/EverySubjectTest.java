@@ -111,11 +111,15 @@ class EverySubjectTest {
                 "LINEARIZABLE",
                 "linearizable@europe",
                 "elections@europe",
-                "stale-reads@",
-                ""
+                "stale-reads@"
             })
     void anUnknownNameStaysUnknown(String name) {
         assertThat(SubjectNames.parse(name)).isEqualTo(new Subject.Unknown(name));
+    }
+
+    @Test
+    void theEmptyNameIsNoSubject() {
+        assertThat(SubjectNames.parse("")).isSameAs(Subject.NONE);
     }
 
     private static boolean hasOwnKeptClause(Promise promise) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Every kind of fault has an effect in a run, and a section in the manual. */
 class EveryFaultTest {
     /** A fault as it is written, with its type and an effect that it must count. */
-    private record Example(String key, String argument, FaultType type, String effect) {
+    record Example(String key, String argument, FaultType type, String effect) {
         static Example of(String row) {
             String[] cells = row.split(" *\\| *", -1);
             return new Example(cells[0], cells[1], FaultType.valueOf(cells[2]), cells[3]);

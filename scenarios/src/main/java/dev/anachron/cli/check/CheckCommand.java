@@ -216,7 +216,7 @@ public final class CheckCommand extends Subcommand {
                 read,
                 value -> withInitial(content, options, value),
                 () -> !levels.isEmpty() && SerialOrder.isSmall(read.history())
-                        ? HistoryJudgement.of(read, AskedPromises.ALL, budget)
+                        ? HistoryJudgement.of(read, AskedPromises.all(), budget)
                         : unhinted);
         List<Finding> findings = unhinted.stream().map(hints::addedTo).toList();
         return new JudgedFile(
@@ -306,7 +306,7 @@ public final class CheckCommand extends Subcommand {
     /** The promises that {@code --level} names for a history of single operations. */
     private AskedPromises asked() {
         return levels.isEmpty()
-                ? AskedPromises.ALL
+                ? AskedPromises.all()
                 : new AskedPromises.Only(
                         levels.stream().map(this::ofSingleOperations).toList());
     }

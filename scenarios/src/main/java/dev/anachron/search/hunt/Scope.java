@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * @param faults the kinds of faults to use
  * @param nodes the sizes of the cluster to try
- * @param promises the only promises to judge, by the names of checkers, {@link #LIVENESS} or
+ * @param promises the only promises to judge, by the names of checkers, {@code liveness} or
  *     measures that the scenario limits
  * @param kept the parts of the scenario that stay as they are written
  * @param varied settings of the protocol that may change, each with its values; without values for

@@ -63,7 +63,7 @@ record TriggeredFaults(Trying trying) {
                 candidates.add(seeded.withFaults(sooner));
             }
         }
-        return candidates;
+        return List.copyOf(candidates);
     }
 
     /**

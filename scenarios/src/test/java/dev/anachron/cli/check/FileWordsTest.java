@@ -25,7 +25,7 @@ class FileWordsTest {
         Path file = Files.writeString(folder.resolve("twice.edn"), call + call);
         ReadHistory read = FileWords.appliedTo(HistoryFile.read(file, HistoryFile.As.IT_SAYS));
 
-        assertThat(HistoryJudgement.of(read, AskedPromises.ALL, null))
+        assertThat(HistoryJudgement.of(read, AskedPromises.all(), null))
                 .map(Finding::verdict)
                 .filteredOn(verdict -> verdict.status() == Verdict.Status.INVALID)
                 .hasSizeGreaterThan(1)

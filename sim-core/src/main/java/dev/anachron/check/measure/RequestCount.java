@@ -64,7 +64,7 @@ public final class RequestCount extends AbstractMeasure implements ClientMeasure
     /** {@code 800 offered, 356 skipped, 444 answered}. */
     public static String text(Dossier run) {
         return ALL.stream()
-                .filter(count -> count == OFFERED || count.measure(run) > 0)
+                .filter(count -> count.is(OFFERED) || count.measure(run) > 0)
                 .map(count -> Digits.grouped((long) count.measure(run)) + " "
                         + count.word.replace('-', ' '))
                 .collect(Collectors.joining(", "));
@@ -72,7 +72,7 @@ public final class RequestCount extends AbstractMeasure implements ClientMeasure
 
     @Override
     public boolean moreIsBetter() {
-        return this == OFFERED || this == ANSWERED;
+        return is(OFFERED, ANSWERED);
     }
 
     @Override
