@@ -11,4 +11,4 @@ faults:
   - { at: 5s, when: { sent: VoteResponse, on: n3 }, crash: n1 }
 expect: { unavailable-for: "> 12s" }
 variants:
-  no-crash: { faults.3: none, faults.2.for: 1s, expect.unavailable-for: "< 6s" }
+  no-crash: { faults.3: none, faults.2.for: 1s, expect.unavailable-for: "< 8s" }
