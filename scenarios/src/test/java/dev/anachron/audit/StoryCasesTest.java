@@ -50,7 +50,7 @@ class StoryCasesTest {
         paused-nodes-hear       |   | but n2 and n3 were paused & Rerun without the pause              | hearing
         nemesis-raft            | 9 | n1 and n3 were paused & Rerun without the pause              | hearing
         nemesis-raft            | 7 | no answer had come & Rerun without the jam             | did not stand
-        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | No node led for 3
+        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the message loss at 1.000 s | No node led for 3
         discovery               |   | s1 was paused & an answer from s1 & 3.813 s  caller was told                    | told of none
         2pc-powercut            |   | n2 lost power. & T1's write a1=89 was lost after the commit             | dirty write
         2pc-partition           |   | waited for n2 to execute a statement & Rerun without the partition          | not known

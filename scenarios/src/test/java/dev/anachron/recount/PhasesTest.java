@@ -55,7 +55,7 @@ class PhasesTest {
             faults: [{ at: 2s, for: 2s, pause: n1 }, { at: 3s, for: 2s, crash: n2 }] | before, pause and crash, after            | the same
             faults: [{ at: 1s, for: 300ms, pause: n1 }, { at: 2s, for: 300ms, pause: n2 }, { at: 3s, for: 300ms, pause: n3 }, { at: 4s, for: 300ms, crash: n1 }] | before, during, after                     | the same
             faults: [{ at: 2s, crash: leader }]                                  | before, crash                             | the same
-            faults: [{ at: 0s, for: 3s, loss: { share: 5% } }]                   | loss of messages, after                   | the same
+            faults: [{ at: 0s, for: 3s, loss: { share: 5% } }]                   | message loss, after                       | the same
             faults: [{ at: 0s, loss: { share: 5% } }]                            | all                                       | all
             faults: [{ at: 0s, loss: { share: 5% } }, { at: 2s, for: 1s, pause: n1 }] | before, pause, after                      | the same
             faults: [{ at: 2s, for: 2s, gc: { on: leader, every: 500ms, pause: 100ms } }] | before, garbage collection, after         | the same

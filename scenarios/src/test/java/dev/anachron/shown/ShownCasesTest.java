@@ -181,7 +181,7 @@ class ShownCasesTest {
                         "Second.",
                         "c1: write x=1 waits.; –; –; –;",
                         "c3: write x=2 was acknowledged")
-                .containsOnlyOnce("The loss of messages ends.");
+                .containsOnlyOnce("The message loss ends.");
     }
 
     @ParameterizedTest

@@ -34,7 +34,7 @@ class TableCasesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         sweep | median                     | 50ms 204 ms 0 % 204 ms 100ms 404 ms 0 % 405 ms                      | Not sent
         run   | failover --details         | During the crash 100 % 4.1 ms 729 ms 0 % 100 % 4.7 ms 626 ms        | Not sent
-        run   | lossy --details            | During the loss of messages 100 % 4.7 ms 504 ms                     | Not sent
+        run   | lossy --details            | During the message loss 100 % 4.7 ms 504 ms                         | Not sent
         run   | near-reads --details       | 100 % 2 ms 2.1 ms 0 % 99.6 % 183 ms 183 ms                          | Not sent
         run   | one-node-down --details    | During the crash base 68 % .* rf3 100 % 4.1 ms 6.1 ms                       | Not sent
         run   | saturated                  | the queue kept growing.* writes answered write median 11 % > 1 s    | Not sent

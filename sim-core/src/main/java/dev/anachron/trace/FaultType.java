@@ -21,7 +21,7 @@ public enum FaultType {
             Recovery.PREVENTED,
             List.of(FailureMode.LOSS)),
     LOSS(
-            "loss of messages",
+            "message loss",
             "of",
             Label.WITHOUT_TIME,
             Effect.DROPS,
@@ -91,7 +91,7 @@ public enum FaultType {
             Recovery.PREVENTED,
             List.of(FailureMode.values())),
     BANDWIDTH(
-            "limit of bandwidth",
+            "bandwidth limit",
             "of",
             Label.WITHOUT_TIME,
             Effect.THROTTLES,
@@ -172,7 +172,7 @@ public enum FaultType {
             List.of(FailureMode.DELAY)),
     GARBAGE_COLLECTION(
             "garbage collection",
-            "of",
+            "on",
             Label.WITH_TIME,
             Effect.PAUSES,
             Course.CONTINUOUS,
@@ -181,7 +181,7 @@ public enum FaultType {
             Recovery.POSSIBLE,
             List.of(FailureMode.DELAY)),
     SLOWNESS(
-            "slowness",
+            "slowdown",
             "of",
             Label.WITHOUT_TIME,
             Effect.OTHER,
@@ -241,7 +241,7 @@ public enum FaultType {
             Recovery.PREVENTED,
             List.of(FailureMode.TRAITORS)),
     TRANSFER(
-            "hand-over",
+            "leadership transfer",
             "to",
             Label.WITHOUT_TIME,
             Effect.STEERS,
@@ -251,7 +251,7 @@ public enum FaultType {
             Recovery.POSSIBLE,
             List.of(FailureMode.RECONFIGURATION)),
     MEMBERSHIP(
-            "addition to the cluster",
+            "node addition",
             "of",
             Label.WITHOUT_TIME,
             Effect.STEERS,
@@ -261,7 +261,7 @@ public enum FaultType {
             Recovery.POSSIBLE,
             List.of(FailureMode.RECONFIGURATION)),
     REMOVAL(
-            "removal from the cluster",
+            "node removal",
             "of",
             Label.WITHOUT_TIME,
             Effect.STEERS,

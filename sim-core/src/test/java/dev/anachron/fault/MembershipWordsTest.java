@@ -10,9 +10,7 @@ class MembershipWordsTest {
     @Test
     void theNameOfAChangeIsTrueForSeveralServers() {
         List<String> two = List.of("n4", "n5");
-        assertThat(new Membership(List.of(), two).type().noun())
-                .isEqualTo("removal from the cluster");
-        assertThat(new Membership(two, List.of()).type().noun())
-                .isEqualTo("addition to the cluster");
+        assertThat(new Membership(List.of(), two).type().noun()).isEqualTo("node removal");
+        assertThat(new Membership(two, List.of()).type().noun()).isEqualTo("node addition");
     }
 }

@@ -33,7 +33,7 @@ class BlameTextTest {
             PAUSE, CRASH       | -      | 1        | The violation happens without any fault, too. \
             Yet it disappears if only the crash is left out.
             PAUSE, CRASH, LOSS | 1 | 1 | Without the crash the violation does not happen. \
-            The pause and the loss of messages are not needed for it.
+            The pause and the message loss are not needed for it.
             PAUSE, CRASH       | 0 1    | 0, 1     | It takes the pause and the crash together: \
             without either of them the violation does not happen.
             PAUSE, CRASH       | 0, 1   | 0 1      | Either the pause or the crash is enough: \

@@ -2,6 +2,11 @@ package dev.anachron.load.section;
 
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
+import dev.anachron.fault.Fault;
+import dev.anachron.fault.Filter;
+import dev.anachron.fault.link.Intercept;
+import dev.anachron.fault.link.LinkFault;
+import dev.anachron.fault.link.Replay;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -13,7 +18,6 @@ import dev.anachron.trace.FaultType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -24,20 +28,6 @@ import org.jspecify.annotations.Nullable;
  * be compared part by part.
  */
 final class FaultValues {
-    /** The kinds whose keys are no nouns, or too short to understand. */
-    private static final Map<String, String> NOUNS = Map.ofEntries(
-            Map.entry("gc", "GC pauses"),
-            Map.entry("loss", "message loss"),
-            Map.entry("slow", "slowdown"),
-            Map.entry("power-cut", "power cut"),
-            Map.entry("rolling-restart", "rolling restart"),
-            Map.entry("timeout", "early timeout"),
-            Map.entry("transfer", "hand-over"),
-            Map.entry("clock", "clock fault"),
-            Map.entry("disk", "disk fault"),
-            Map.entry("byzantine", "Byzantine fault"),
-            Map.entry("membership", "change of members"));
-
     private static final int NAMES_AT_MOST = 5;
 
     private final List<SetupValue> values = new ArrayList<>();
@@ -70,7 +60,7 @@ final class FaultValues {
         party = "fault " + index;
         written.entries().stream()
                 .filter(entry -> !FaultsReader.TIMES.contains(entry.key()))
-                .forEach(entry -> kind(entry, planned.fault().type()));
+                .forEach(entry -> kind(entry, planned.fault()));
         String at = SimTime.span(planned.atNanos());
         if (planned.when() != null) {
             String earliest = planned.atNanos() == 0 ? "" : " after " + at;
@@ -101,8 +91,9 @@ final class FaultValues {
                 && planned.fault().type().course() == FaultType.Course.CONTINUOUS;
     }
 
-    private void kind(Entry kind, FaultType type) {
-        add(Part.KIND, NOUNS.getOrDefault(kind.key(), kind.key()));
+    private void kind(Entry kind, Fault fault) {
+        FaultType type = fault.type();
+        add(Part.KIND, borrowsType(fault) ? kind.key() : type.noun());
         String relation = type.preposition() + " ";
         if (kind.value() instanceof Mapping keys) {
             String ends = targets("from ", keys.value("from")) + targets("to ", keys.value("to"));
@@ -114,6 +105,11 @@ final class FaultValues {
         } else {
             add(Part.TARGETS, targets(relation, kind.value()).strip());
         }
+    }
+
+    /** Whether the fault has the type of another kind, so that only its key tells them apart. */
+    private static boolean borrowsType(Fault fault) {
+        return fault instanceof Intercept || fault instanceof LinkFault(Filter _, Replay _);
     }
 
     /** A partition is a list of groups, or a shape by its name. */

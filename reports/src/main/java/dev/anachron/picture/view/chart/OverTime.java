@@ -16,7 +16,6 @@ import dev.anachron.report.harm.BrokenPromises;
 import dev.anachron.report.text.Texts;
 import dev.anachron.report.violation.Proof;
 import dev.anachron.report.violation.SimilarViolations;
-import dev.anachron.spi.Spelling;
 import dev.anachron.subject.Measuring;
 import dev.anachron.trace.FaultType;
 
@@ -178,7 +177,7 @@ public final class OverTime {
     static String name(FaultReport fault) {
         return fault.label().length() <= LONGEST_NAME
                 ? fault.label()
-                : Spelling.of(fault.type()).replace('-', ' ');
+                : fault.type().noun();
     }
 
     /** The bands within a stretch of time, in seconds, and cut off at its ends. */

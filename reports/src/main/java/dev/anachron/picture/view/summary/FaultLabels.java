@@ -4,7 +4,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.player.Film;
 import dev.anachron.player.NodeStates;
 import dev.anachron.report.Grouping;
-import dev.anachron.spi.Spelling;
 
 import java.util.Collections;
 import java.util.List;
@@ -31,23 +30,11 @@ final class FaultLabels {
             case PAUSE -> stopped(fault) + " paused";
             case CRASH -> stopped(fault) + " down";
             case PARTITION -> link(fault).orElse(isOneWay(fault) ? "one-way cut" : "network cut");
-            case DELAY, SLOWNESS -> ownOr(fault, "slow network");
-            case DISK -> ownOr(fault, "disk fault");
-            case LOSS -> ownOr(fault, "messages lost");
-            case HOLD -> ownOr(fault, "messages held");
-            case REORDERING -> ownOr(fault, "messages reordered");
-            case DUPLICATION -> ownOr(fault, "messages duplicated");
-            case CORRUPTION -> ownOr(fault, "messages altered");
-            case BANDWIDTH -> ownOr(fault, "little bandwidth");
-            case CLOCK -> ownOr(fault, "wrong clock");
-            case BYZANTINE -> ownOr(fault, "traitors");
-            default -> ownOr(fault, Spelling.of(fault.type()).replace('-', ' '));
+            default ->
+                fault.what().length() <= LONGEST_NAME
+                        ? fault.what()
+                        : fault.type().noun();
         };
-    }
-
-    /** The fault's own description if it is short. */
-    private static String ownOr(Film.Fault fault, String shorter) {
-        return fault.what().length() <= LONGEST_NAME ? fault.what() : shorter;
     }
 
     private String stopped(Film.Fault fault) {

@@ -3,7 +3,6 @@ package dev.anachron.picture.view.timeline;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.layout.LabelRows;
 import dev.anachron.picture.layout.TimeScale;
-import dev.anachron.spi.Spelling;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ record FaultRows(List<Placed> placed) {
             double from = scale.x(fault.atNanos());
             String label = Styles.FAULT_LABEL.width(fault.label()) <= scale.right() - scale.left()
                     ? fault.label()
-                    : Spelling.of(fault.type());
+                    : fault.type().noun();
             double width = Styles.FAULT_LABEL.width(label);
             double labelX = Math.max(scale.left(), Math.min(from + INSET, scale.right() - width));
             double to = Math.max(scale.x(fault.untilNanos()), labelX + width + INSET);
